@@ -1,7 +1,8 @@
-/** Whether cluster DNS has a server. It is no part of Subnetes, but people judge a network by it. */
+/** Whether cluster DNS has a server, and knows imported Services. It is no part of Subnetes, but people judge a network by it. */
 import type { NetworkConfig } from '../../../src/api/index.ts';
+import { configMaps } from '../../../src/kube/built-in.ts';
 import { sources } from '../../../src/model/sources.ts';
-import type { Api } from './api.ts';
+import { type Api, unlessMissing } from './api.ts';
 
 interface EndpointSlice {
   readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean } }[] | null;
@@ -32,3 +33,15 @@ export const dnsAdvice = ({ namespace, name, ready }: ClusterDns): string =>
   ready
     ? `Service ${namespace}/${name} has ready pods: see their logs, and "subnetes check connectivity"`
     : `Service ${namespace}/${name} has no ready pod: see "kubectl -n ${namespace} get pods"`;
+
+/** Says so if the cluster imports Services and CoreDNS lacks their zone. A Corefile that imports other files may have it there. */
+export async function missingImportZone(api: Api, { namespace }: ClusterDns): Promise<string | undefined> {
+  const found = (await api.find(configMaps, 'coredns', namespace)) as
+    | { readonly data?: { readonly Corefile?: string } }
+    | undefined;
+  const corefile = found?.data?.Corefile?.replace(/#.*/g, '');
+  if (corefile === undefined || /^[ \t]*(multicluster|import|clusterset\.local)\b/m.test(corefile)) return undefined;
+  const imports = await unlessMissing(api.listAll(sources.ServiceImport.type));
+  if (!imports?.length) return undefined;
+  return `CoreDNS does not resolve imported Services: add "multicluster clusterset.local" to ConfigMap ${namespace}/coredns, as in docs/guides/cluster-services.md`;
+}

@@ -25,7 +25,7 @@ import { type Both, databases } from '../../ovn/databases/plan.ts';
 import type { Summary } from '../../ovn/databases/record.ts';
 import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
-import { type ClusterDns, clusterDns, dnsAdvice } from '../cluster/cluster-dns.ts';
+import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
@@ -89,6 +89,8 @@ export interface Status extends FeatureSummaries {
   readonly unreadableKinds?: readonly string[] | undefined;
   /** Absent while the requests of memory fit the cluster's size. It does not count for `ready`. */
   readonly outgrownRequests?: readonly OutgrownRequest[];
+  /** Says so if cluster DNS does not know imported Services. It does not count for `ready`. */
+  readonly importZone?: string | undefined;
   /** What works today and is fragile. It does not count for `ready`. */
   readonly risks?: readonly string[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
@@ -168,6 +170,7 @@ export async function readStatus(api: Api): Promise<Status> {
     placement: placementTrouble(allNodes, settings ?? {}),
     advice: ovnAdvice((config as Observed | undefined)?.status?.databaseSchema, addresses, settings ?? {}),
   };
+  const dns = await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec));
   const isSettled = database.ready && database.placement === undefined && activitiesOf(clusters).length === 0;
   const nodesNotReady = nodeList.flatMap(({ metadata, status: state }) => {
     const ready = state?.conditions?.find(({ type }) => type === 'Ready');
@@ -193,7 +196,8 @@ export async function readStatus(api: Api): Promise<Status> {
     database,
     ovn: ovnReleaseOf(settings ?? {}, database.schema),
     unreadableKinds: await unlessForbidden(unreadableKinds(api)),
-    dns: await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec)),
+    dns,
+    importZone: dns && (await unlessForbidden(missingImportZone(api, dns))),
     ...summaries,
     ...(outgrown.length > 0 && { outgrownRequests: outgrown }),
     risks: risksOf({
@@ -304,6 +308,7 @@ export function screen(status: Status): string {
     ...outgrownLines(status.outgrownRequests ?? []),
     ...statusViews.flatMap((view) => view.lines(status)),
     ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
+    ...(status.importZone === undefined ? [] : [marked('warning', status.importZone)]),
     ...[...(status.unreadableKinds ?? []), ...(status.risks ?? [])].map((text) => marked('warning', text)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(

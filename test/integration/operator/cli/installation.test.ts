@@ -1,6 +1,7 @@
 // What the installer concludes from the objects of a real API server. The test writes the status that kubelets and controllers would.
 import assert from 'node:assert/strict';
 import { Api } from '../../../../operator/cli/cluster/api.ts';
+import { reached, waitForPods } from '../../../../operator/cli/cluster/temporary-pods.ts';
 import { placeOnCordonedNodes } from '../../../../operator/cli/install/cordoned-nodes.ts';
 import { settingsObject } from '../../../../operator/cli/install/installed-settings.ts';
 import { Rollouts } from '../../../../operator/cli/install/rollouts.ts';
@@ -13,6 +14,7 @@ import packageFile from '../../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../../src/api/index.ts';
 import { loadConnection } from '../../../../src/kube/index.ts';
 import { sources } from '../../../../src/model/sources.ts';
+import { multiclusterDefinitions } from '../../../../tools/coredns/multicluster.ts';
 import { ApiServer } from '../../../support/bed/api-server.ts';
 import { runSubnetes } from '../../../support/bed/subnetes.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
@@ -133,6 +135,39 @@ describe('subnetes install', function () {
     const { stdout } = await runSubnetes(server.kubeconfig, ['status']);
     assert.match(stdout, /^! OVN 25\.03 is out of support.*--ovn-version 26\.03/m);
     assert.match(stdout, /^! cluster DNS: Service kube-system\/kube-dns has no ready pod/m);
+  });
+
+  it('is followed by a status that names a CoreDNS without the zone of imported Services', async () => {
+    const warnsWith = async (line: string) => {
+      const metadata = { name: 'coredns', namespace: 'kube-system' };
+      const data = { Corefile: `.:53 {\n  kubernetes cluster.local clusterset.local {\n    ${line}\n  }\n}\n` };
+      await api.apply({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
+      return /^! CoreDNS does not resolve imported/m.test((await runSubnetes(server.kubeconfig, ['status'])).stdout);
+    };
+    assert.equal(await warnsWith(''), false);
+    for (const file of await multiclusterDefinitions()) await server.kubectl(['apply', '-f', file]);
+    await server.kubectl(['wait', '--for=condition=Established', 'crd/serviceimports.multicluster.x-k8s.io']);
+    const imported = {
+      apiVersion: 'multicluster.x-k8s.io/v1alpha1',
+      kind: 'ServiceImport',
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { type: 'Headless', ports: [{ port: 80 }] },
+    };
+    await server.kubectl(['apply', '-f', '-'], JSON.stringify(imported));
+    assert.equal(await warnsWith('# multicluster clusterset.local'), true);
+    assert.equal(await warnsWith('multicluster clusterset.local'), false);
+  });
+
+  it('is followed by checks that tell a slow pod from one that does not run', async () => {
+    const metadata = { name: 'slow', namespace: systemNamespace, labels: { check: 'slow' } };
+    await api.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [{ name: 'c', image: plain }] } });
+    const selection = { namespace: systemNamespace, labelSelector: 'check=slow' };
+    const wait = () => waitForPods(api, selection, 1, reached.succeeded, 0, patience.signal);
+    await assert.rejects(wait(), /slow does not run/);
+    const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
+    await api.client.patch(sources.Pod.type, metadata, { status }, { subresource: 'status' });
+    await assert.rejects(wait(), /slow runs, but has not finished.*--timeout/);
+    await server.kubectl(['delete', 'pod', 'slow', '-n', systemNamespace]);
   });
 
   it('is followed by a status that names databases on one of three nodes', async () => {
