@@ -32,11 +32,11 @@ export const riskObjects = (
 
 /** A sentence with cause and cure for each risk. */
 export const risksOf = (facts: RiskFacts): readonly string[] =>
-  [singleController, singleMember, gatewayFailover, unguardedTunnels, unrecordedRouters].flatMap(
+  [singleController, singleMember, gatewayFailover, unguardedTunnels, unrecordedRouters, crashingSwitches].flatMap(
     (check) => check(facts) ?? [],
   );
 
-const namesOf = (objects: readonly (Gateway | Subnet)[]): string =>
+const namesOf = (objects: readonly (Gateway | Subnet | NodeNetwork)[]): string =>
   firstNames(objects.map(({ metadata }) => metadata.name));
 
 function singleController({ controllers, nodes, settings }: RiskFacts): string | undefined {
@@ -86,4 +86,13 @@ function unrecordedRouters({ subnets }: RiskFacts): string | undefined {
   });
   if (grown.length === 0) return undefined;
   return `Subnets that would get another router if they were created again from their manifests: ${namesOf(grown)}. Copy status.gateways into spec.gateways`;
+}
+
+/** The userspace connection tracker of Debian 12's version fails an assertion in conn_update_state(). */
+function crashingSwitches({ nodeNetworks }: RiskFacts): string | undefined {
+  const affected = nodeNetworks.filter(
+    ({ status }) => status?.datapath === 'Userspace' && status.versions?.openvswitch === '3.1.0',
+  );
+  if (affected.length === 0) return undefined;
+  return `Open vSwitch 3.1.0 crashes under many connections on the userspace datapath, which these nodes use: ${namesOf(affected)}. Upgrade it, or use the kernel's datapath`;
 }

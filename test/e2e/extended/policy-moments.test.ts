@@ -1,7 +1,9 @@
 // NetworkPolicies at every moment: a pod gets no packet before its policies apply, and a changed policy leaves no gap.
 import assert from 'node:assert/strict';
+import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { patient } from '../../../tools/patience.ts';
 import type { Cluster } from '../../support/bed/cluster.ts';
+import { kernelDatapath } from '../../support/bed/datapath.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
 import { forPod, ip } from '../../support/expect/objects.ts';
 import { inForce, networkPolicy } from '../../support/expect/policies.ts';
@@ -66,7 +68,9 @@ describe('NetworkPolicies under traffic', function () {
     }
   });
 
-  it('change without a gap: what both versions forbid never passes, what both allow is never lost', async () => {
+  it('change without a gap: what both versions forbid never passes, what both allow is never lost', async function () {
+    // Its Open vSwitch 3.1.0 aborts in conn_update_state() under these connections. `subnetes status` warns of that.
+    if (chosenOvnVersion() === '23.03' && !kernelDatapath) this.skip();
     const label = (app: string) => ({ labels: { app } });
     const [server, friend, foe] = await Promise.all([
       cluster.runPod('server', { namespace: 'shop', node: 'n1', ...label('server') }),
@@ -111,7 +115,7 @@ describe('NetworkPolicies under traffic', function () {
     await assertReaches(foe.from, server.ipv6 ?? '');
     for (const address of server.addresses) await assertReaches(friend.from, address);
     await cluster.apply(versions[0]);
-    await inForce(cluster, 'others');
+    await inForce(cluster, 'shop');
     const service = await Prober.start(server.netns, 'server', [{ protocol: 'TCP', port: 8080 }]);
     const client = await Prober.start(friend.netns, 'friend', []);
     const refused = await Capture.start(server.netns, `(ip or ip6) and (src host ${foe.ipv4} or src host ${foe.ipv6})`);
@@ -136,7 +140,7 @@ describe('NetworkPolicies under traffic', function () {
       for (let round = 0; round < 3 || performance.now() < earliestEnd; round++)
         for (const next of [...versions.slice(1), versions[0]]) {
           await cluster.apply(next);
-          await inForce(cluster, 'others');
+          await inForce(cluster, 'shop');
         }
     } finally {
       changing = false;

@@ -6,6 +6,7 @@ export type Tolerance =
   | 'lost packets on a new path'
   | 'lost Lease, caused by the test'
   | 'known abort of the packaged ovn-northd'
+  | 'crash of ovs-vswitchd'
   | 'lost Lease'
   | 'repeated attempt'
   | 'close to its deadline';

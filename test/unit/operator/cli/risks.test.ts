@@ -45,6 +45,13 @@ describe('the risks in subnetes status', () => {
     assert.equal(withTunnels('192.0.2.1', '192.0.2.2', '192.0.2.3'), '');
   });
 
+  it('name nodes whose Open vSwitch crashes on their datapath', () => {
+    const withSwitch = (datapath: string, openvswitch: string): string =>
+      risks({ nodeNetworks: [object('n1', {}, { datapath, versions: { openvswitch } })] });
+    assert.match(withSwitch('Userspace', '3.1.0'), /crashes .*: n1\. Upgrade/);
+    assert.equal(withSwitch('System', '3.1.0') + withSwitch('Userspace', '3.5.0'), '');
+  });
+
   it('name a Subnet that has grown downwards, until its spec has the router', () => {
     const grown = (earlier: string, router: string, spec: object = {}): string =>
       risks({
