@@ -423,8 +423,8 @@ describe('the agent of a node', function () {
           },
         ],
       });
-      await eventually('everything is programmed again', 10, async () =>
-        conditions(await nodeNetwork()).some(({ type, reason }) => type === 'Programmed' && reason === 'Programmed'),
+      await eventually('the agent has reported on these addresses', 10, async () =>
+        conditions(await nodeNetwork()).some(({ type, reason }) => type === 'Ready' && reason === 'Ready'),
       );
       assert.equal((await agent.stop()).code, 0);
       assert.ok(await isWhole());
