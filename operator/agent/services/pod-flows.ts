@@ -5,33 +5,22 @@
 import type { Log } from '../../../src/log.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import type { PodFlows } from '../../../src/node/egress/node-egress.ts';
-import { CommandError, runCommand } from '../host/command.ts';
+import { CommandError } from '../host/command.ts';
 import { netnsPath } from '../kernel/drivers/netns.ts';
+import { deleteFlows } from './delete-flows.ts';
 
 /**
  * Deletes the flows that a pod began or answered in the node's own zone, and those that it began through a node link. A failure is only logged:
  * the pod must be deleted in any case.
  */
 export async function endPodFlows({ onNode, link }: PodFlows, log: Log): Promise<void> {
-  const end = (enter: readonly string[], side: string) => (address: string) => {
-    const [program = '', ...args] = [
-      ...enter,
-      'conntrack',
-      '-D',
-      '-f',
-      familyOf(address)!,
-      '--zone',
-      '0',
-      side,
-      address,
-    ];
-    return runCommand(program, args).catch((error: unknown) => {
+  const end = (enter: readonly string[], side: string) => (address: string) =>
+    deleteFlows(['-f', familyOf(address)!, '--zone', '0', side, address], enter).catch((error: unknown) => {
       if (!(error instanceof CommandError)) throw error;
-      // It exits with 1 if there was none. A link ends with the last pod of its Vpc.
-      if (!/0 flow entries|nsenter: cannot open/.test(error.stderr))
+      // A link ends with the last pod of its Vpc.
+      if (!error.stderr.includes('nsenter: cannot open'))
         log.warn('cannot end the flows of a pod. Is conntrack installed?', { address, error });
     });
-  };
   await Promise.all([
     ...['--orig-src', '--reply-src'].flatMap((side) => onNode.map(end([], side))),
     ...(link ? link.addresses.map(end(['nsenter', `--net=${await netnsPath(link.vpc)}`], '--orig-src')) : []),

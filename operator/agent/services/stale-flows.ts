@@ -7,6 +7,7 @@ import { familyOf } from '../../../src/net/address.ts';
 import { localhost } from '../../../src/node/services/host-ports.ts';
 import type { NodeServices, Way } from '../../../src/node/services/node-services.ts';
 import { CommandError, runCommand } from '../host/command.ts';
+import { deleteFlows } from './delete-flows.ts';
 
 /** A flow as conntrack(8) lists it. */
 interface Flow {
@@ -37,12 +38,7 @@ export async function endStaleFlows(services: NodeServices, log: Log, recent: re
       }
       for (const { destination, port, replier } of stale.values()) {
         const whole = ['--orig-dst', destination, '--orig-port-dst', port, '--reply-src', replier];
-        await runCommand('conntrack', ['-D', '-p', 'udp', '-f', family, ...nodeZone, ...whole]).catch(
-          (error: unknown) => {
-            // The flow has ended since it was listed.
-            if (!(error instanceof CommandError) || !error.stderr.includes('0 flow entries')) throw error;
-          },
-        );
+        await deleteFlows(['-p', 'udp', '-f', family, ...nodeZone, ...whole]);
         log.info('ended UDP flows to an endpoint that is gone', { destination, port, replier });
       }
     }

@@ -1,6 +1,7 @@
 /** Which flows of the kernel the agent ends: those of the node, and none of pods. */
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
+import { deleteFlows } from '../../../../operator/agent/services/delete-flows.ts';
 import { makeNetns } from '../../../support/operator/agent/netns.ts';
 
 const module = fileURLToPath(new URL('../../../../operator/agent/services/stale-flows.ts', import.meta.url));
@@ -43,6 +44,22 @@ describe('UDP flows to endpoints that are gone', function () {
         await endStaleFlows(${JSON.stringify(services)}, silentLog);`;
       netns.exec(process.execPath, '--import', 'tsx', '--input-type=module', '-e', end);
       assert.deepEqual(flows(), ['4007']);
+    } finally {
+      netns.remove();
+    }
+  });
+
+  it('are all ended although some end meanwhile', async () => {
+    const netns = makeNetns();
+    try {
+      const flow = '-A -p udp -s 192.0.2.1 -d 192.0.2.2 -t 600 --sport $port --dport $((53 + port % 2))';
+      netns.exec('bash', '-c', `for port in {1..2000}; do echo "${flow}"; done | conntrack -R -`);
+      assert.equal(Number(netns.exec('conntrack', '-C')), 2000);
+      // A full pipe stops conntrack in the middle of its list, while half of the flows end.
+      const endHalf = 'until conntrack -D -p udp --dport 53 2>&1 | grep -q "flow entries"; do :; done';
+      const disturbed = ['bash', '-o', 'pipefail', '-c', `"$@" | { set +o pipefail; read; ${endHalf}; cat; }`, '-'];
+      await deleteFlows(['-p', 'udp'], ['nsenter', `--net=${netns.path}`, ...disturbed]);
+      assert.equal(netns.exec('conntrack', '-L'), '');
     } finally {
       netns.remove();
     }

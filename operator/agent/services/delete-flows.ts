@@ -1,0 +1,24 @@
+/** Deletes entries of the kernel's connection table with conntrack(8). */
+import { CommandError, runCommand } from '../host/command.ts';
+
+const MOST_RUNS = 50;
+
+/**
+ * Deletes all flows that match. conntrack 1.4.7 gives up at the first one that has ended since it listed them, so it then runs again for the rest.
+ * @param enter the command that enters another network namespace
+ * @throws CommandError
+ */
+export async function deleteFlows(filter: readonly string[], enter: readonly string[] = []): Promise<void> {
+  const [program = '', ...args] = [...enter, 'conntrack', '-D', ...filter];
+  for (let runs = 1; ; runs++) {
+    try {
+      await runCommand(program, args);
+      return;
+    } catch (error) {
+      if (!(error instanceof CommandError)) throw error;
+      // It exits with 1 if there was none.
+      if (error.stderr.includes('0 flow entries')) return;
+      if (runs === MOST_RUNS || !error.stderr.includes("such conntrack doesn't exist")) throw error;
+    }
+  }
+}
