@@ -18,7 +18,9 @@ const script = fileURLToPath(new URL('compile.sh', import.meta.url));
 /** Our own files that take part in the compilation. */
 export const ovnRecipe: readonly string[] = [
   script,
-  ...['northd-reused-index.patch', 'openvswitch-4.patch'].map((name) => join(script, '..', name)),
+  ...['northd-reused-index.patch', 'openvswitch-4.patch', 'recirculation-depth.patch'].map((name) =>
+    join(script, '..', name),
+  ),
 ];
 
 const builds = new Map<Architecture, Promise<DebianPrograms>>();

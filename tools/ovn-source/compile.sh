@@ -20,6 +20,10 @@ export LDFLAGS="-L$libraries -Wl,-rpath-link,$libraries -Wl,-z,relro,-z,now,--as
 export PKG_CONFIG_SYSROOT_DIR="$sysroot" PKG_CONFIG_LIBDIR="$libraries/pkgconfig"
 export MAKEFLAGS="-j$(nproc)"
 
+apply() {
+  for name in "$@"; do patch --strip=1 --forward --fuzz=0 --input="$(dirname "$0")/$name" >&2; done
+}
+
 configure() {
   ./boot.sh
   ./configure --host="$tuple" cross_compiling=yes --prefix=/usr --localstatedir=/var --sysconfdir=/etc \
@@ -38,6 +42,7 @@ programs() {
 
 cd "$work/openvswitch"
 result=$results/openvswitch
+apply recirculation-depth.patch
 configure --enable-libcapng --disable-afxdp
 programs usr/bin utilities/ovs-appctl utilities/ovs-dpctl utilities/ovs-ofctl utilities/ovs-vsctl ovsdb/ovsdb-client ovsdb/ovsdb-tool
 programs usr/sbin ovsdb/ovsdb-server
@@ -46,7 +51,7 @@ install -D -m 644 -t "$result/usr/share/openvswitch" vswitchd/vswitch.ovsschema 
 
 cd "$work/ovn"
 result=$results/ovn
-for file in "$(dirname "$0")"/*.patch; do patch --strip=1 --forward --fuzz=0 --input="$file" >&2; done
+apply northd-reused-index.patch openvswitch-4.patch
 configure --with-dbdir=/var/lib/ovn --with-ovs-source="$work/openvswitch"
 programs usr/bin northd/ovn-northd controller/ovn-controller utilities/ovn-appctl utilities/ovn-nbctl utilities/ovn-sbctl utilities/ovn-trace
 install -D -m 644 -t "$result/usr/share/ovn" ovn-nb.ovsschema ovn-sb.ovsschema

@@ -1,6 +1,7 @@
 // The table of test/support/crossings with packets. A pod gets two features in one order, loses the first, gets it again, and loses both. After each
 // step every path must end where the table says, with its source address. PAIRS=all tries every pair, PAIRS=regexp those whose
 // "first and second" matches. Otherwise SEED chooses a sample in which each feature occurs.
+// On the userspace datapath, a floating address in a private Vpc needs OVN_BUILD=source, for tools/ovn-source/recirculation-depth.patch.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
