@@ -15,6 +15,9 @@ type Pair = readonly [string, string];
 const podsAtOnce = 24;
 /** ACLs have tiers from OVN 23.06 on. */
 const hasTiers = chosenOvnVersion() !== '23.03';
+/** Before OVN 24.03 a pod follows one Egress, and the other reports that. */
+const needsNewerOvn = (pair: Pair): boolean =>
+  chosenOvnVersion() === '23.03' && pair.includes('an Egress') && pair.includes('an Egress with destinations');
 
 function sample(all: readonly Pair[], seed: string): readonly Pair[] {
   const lot = (pair: Pair): string => createHash('sha256').update(`${seed} ${pair}`).digest('hex');
@@ -28,7 +31,8 @@ function sample(all: readonly Pair[], seed: string): readonly Pair[] {
 
 function chosenPairs({ PAIRS: which, SEED: seed = '1' } = process.env): readonly Pair[] {
   const possible = pairs.filter(
-    (pair) => !pair.some((name) => features[name]!.traceOnly || (!hasTiers && features[name]!.admin)),
+    (pair) =>
+      !needsNewerOvn(pair) && !pair.some((name) => features[name]!.traceOnly || (!hasTiers && features[name]!.admin)),
   );
   if (which === undefined) return sample(possible, seed);
   return possible.filter((pair) => which === 'all' || new RegExp(which).test(pair.join(' and ')));
