@@ -11,15 +11,17 @@ import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { conditionOf, idsOf, splitId } from '../causes.ts';
 import type { Fault, FeatureView, KnownCluster } from '../feature-view.ts';
 
-/** The field is absent for other objects, and for pods without an address of ours. */
-export const podsView: FeatureView<object, { readonly network?: PodNetwork }> = {
+/** The fields are absent for other objects, and for pods without an address of ours. */
+export const podsView: FeatureView<object, { readonly network?: PodNetwork; readonly nextSubnet?: string }> = {
   why: {
-    read({ world }, id) {
+    read(cluster, id) {
       const [kind, key] = splitId(id);
-      const network = kind === 'Pod' ? podNetwork(world, key) : undefined;
-      return network ? { network } : {};
+      const network = kind === 'Pod' ? podNetwork(cluster.world, key) : undefined;
+      if (!network) return {};
+      const nextSubnet = subnetInOtherVpc(cluster, key, network);
+      return nextSubnet === undefined ? { network } : { network, nextSubnet };
     },
-    lines: ({ network }) => networkLines(network),
+    lines: ({ network, nextSubnet }) => networkLines(network, nextSubnet),
   },
   faults: { Pod: podFault },
   dependencies: {
@@ -76,7 +78,16 @@ function podFault(cluster: KnownCluster, key: string): Fault | undefined {
   return { reason: 'Pending', message };
 }
 
-function networkLines(network: PodNetwork | undefined): readonly string[] {
+/** The Subnet that a pod would get now, if that is in another Vpc. A user's IP keeps its pod where it is. */
+function subnetInOtherVpc({ world, hidden }: KnownCluster, key: string, { vpc }: PodNetwork): string | undefined {
+  const pod = world.get('Pod', key);
+  if (!pod || hidden.has('Subnet') || hidden.has('Namespace')) return undefined;
+  if (!world.get('IP', ipOfPod(world, pod.meta) ?? '')?.made) return undefined;
+  const [next] = candidates(world, pod);
+  return next !== undefined && world.get('Subnet', next)?.spec.vpc !== vpc ? next : undefined;
+}
+
+function networkLines(network: PodNetwork | undefined, nextSubnet: string | undefined): readonly string[] {
   if (!network) return [];
   const { vpc, subnet, pool, addresses, interfaces, floating, reaches, egress, limits, mirrors, withoutNames } =
     network;
@@ -86,6 +97,7 @@ function networkLines(network: PodNetwork | undefined): readonly string[] {
       'addresses',
       `${addresses.join(', ')} of Subnet ${subnet}${pool === undefined ? '' : ` (pool ${pool})`}, Vpc ${vpc}`,
     ],
+    ['warning', nextSubnet && `Subnet ${nextSubnet} of another Vpc selects this pod now. Recreate the pod to move it.`],
     ...interfaces
       .filter((each) => each.addresses.length > 0)
       .map((each) => [each.name, `${each.addresses.join(', ')} of Subnet ${each.subnet}`] as const),
@@ -96,7 +108,7 @@ function networkLines(network: PodNetwork | undefined): readonly string[] {
     ['reaches', list(reaches, 'nothing')],
     ['hybrid', network.hybrid && hybridWays[network.hybrid.way]],
     ['leaves by', egress === 'Distributed' ? 'its node' : egress === 'None' ? 'nothing: it stays in its Vpc' : egress],
-    ['limits', list(limits, 'those of the Subnet')],
+    ['limits', list(limits, 'no QoSPolicy applies')],
     ['mirrors', mirrors.length === 0 ? undefined : `MirrorSession ${mirrors.join(', ')}`],
   ];
   return lines.flatMap(([name, text]) => (text === undefined ? [] : [`  ${name.padEnd(9)}  ${text}`]));

@@ -72,7 +72,10 @@ function byIsolation({ world, names, packet }: Story, { side, inport, outport }:
     policies.some((policy) => namesAddress(world, policy, other.address));
   const cure = isByAddress
     ? `${onPort(packet)}. A rule has the address ${other.address}, but policies see the pods behind a Service: select these.`
-    : asPoliciesSee({ world, names, packet });
+    : asPoliciesSee(
+        { world, names, packet },
+        policies.flatMap((policy) => writtenPorts(world, policy, direction)),
+      );
   const text = `Dropped by ${shown.join(' and ')}: ${rule} ${names.end(other)} ${cure}`;
   return plain(text, policies);
 }
@@ -88,8 +91,21 @@ function namesAddress(world: Story['world'], [kind, key]: Decider, address: stri
   return parse(texts).some((range) => isInRanges([range], address) && !subnets.some((each) => overlaps(each, range)));
 }
 
+/** The ports that the rules of a policy name. */
+function writtenPorts(
+  world: Story['world'],
+  [kind, key]: Decider,
+  direction: 'ingress' | 'egress',
+): readonly unknown[] {
+  const policy = kind === 'SecurityGroup' ? world.get(kind, key)?.spec : world.get('NetworkPolicy', key);
+  return (policy?.[direction] ?? []).flatMap(({ ports = [] }) => ports.map(({ port }) => port));
+}
+
 /** The end of that sentence. Policies see a packet to a Service with the port of its endpoint, and people write the Service's. */
-function asPoliciesSee({ world, names, packet }: Pick<Story, 'world' | 'names' | 'packet'>): string {
+function asPoliciesSee(
+  { world, names, packet }: Pick<Story, 'world' | 'names' | 'packet'>,
+  written: readonly unknown[],
+): string {
   const { to, protocol, port } = packet;
   if (to.kind !== 'Service' || to.key === undefined || port === undefined) return `${onPort(packet)}.`;
   if (!names.knows('Service', to.key)) return `${onPort(packet)}. Policies see the pod's port, not the Service's.`;
@@ -99,6 +115,7 @@ function asPoliciesSee({ world, names, packet }: Pick<Story, 'world' | 'names' |
   const ports = [...new Set(routes.flatMap(({ cluster }) => cluster.map((endpoint) => endpoint.port)))];
   if (ports.every((each) => each === port)) return `${onPort(packet)}.`;
   const seen = (word: string): string => `${protocol} ${ports.slice(0, 8).join(` ${word} `)}`;
+  if (!written.includes(port)) return `on ${seen('or')}, where port ${port} of the Service leads.`;
   return `on ${seen('or')}. Policies see the pod's port, not port ${port} of the Service: allow ${seen('and')}.`;
 }
 
@@ -155,7 +172,7 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
         [[by.kind, by.name]],
       );
     return plain(
-      `Dropped by ${router}: the Subnet of ${names.end(packet.from)} has no egress path to ${receiver} now. See its spec.egress and the Gateways that it names.`,
+      `Dropped by ${router}: the Subnet of ${names.end(packet.from)} has no egress path to ${receiver} now. See its spec.egress, and any Gateways that it names.`,
       [owner],
     );
   }

@@ -22,6 +22,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   if (!egress || !way || !rows) return undefined;
   const pods = world.derive(podsOfEgress, name);
   const written = rows.reason === 'Programmed' && way.state === 'inForce';
+  const keepsAddresses = rows.reason === 'Held' && way.reference?.reason === 'AddressNotOfGateway';
   return {
     verdicts: {
       Accepted: verdict('Accepted', undefined),
@@ -33,7 +34,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
       vpc: way.record,
       // While rows are held, these are the ones in force.
       gateways: written ? way.carriers.map((each) => each.name) : egress.carried,
-      addresses: addressesOf(egress, way),
+      addresses: keepsAddresses ? egress.shownAddresses : addressesOf(egress, way),
       pods: { selected: pods.selected, shadowed: pods.shadowed },
     },
   };

@@ -6,7 +6,7 @@ import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { hasNoRanges, isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import { lostInBackup, requestOfIP } from '../../model/backup-note.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { claimedAddresses, claimedMac } from '../../model/indexes.ts';
+import { claimedAddresses, claimedMac, targetOf } from '../../model/indexes.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
@@ -53,6 +53,15 @@ function unmanagedFault({ made, spec }: IPFacts, network: SubnetNetwork): Findin
 export const isEligible = (world: World<Inputs>, key: string): boolean =>
   isEstablished(world, key) || (!world.derive(ipReferences, key) && !ownFault(world, key));
 
+/** Whether a user's IP asks for the address that its pod got from the controller, and that ends with the pod. */
+const isOfSamePod = (ip: IPFacts, holder: IPFacts | undefined): boolean =>
+  !ip.made &&
+  !ip.spec.floating &&
+  ip.spec.target?.kind === 'Pod' &&
+  holder?.made === true &&
+  holder.spec.reclaimPolicy === 'Delete' &&
+  targetOf(holder) === targetOf(ip);
+
 /** The finding if an IP loses an address or its MAC in a contest. A namespace without permission does not learn what is in use. */
 export function conflict(world: World<Inputs>, key: string, contest: typeof establishedHolder): Finding | undefined {
   const ip = world.get('IP', key);
@@ -65,7 +74,10 @@ export function conflict(world: World<Inputs>, key: string, contest: typeof esta
     const release =
       routerMove(world, winner) ??
       (world.get('IP', winner)?.meta.namespace === namespace ? 'delete that IP' : undefined);
-    const message = `Address ${text} is held by ${describe(world, winner, namespace)}. Choose another address${release ? `, or ${release}` : ''}.`;
+    const cure = isOfSamePod(ip, world.get('IP', winner))
+      ? 'Recreate that pod, and this IP takes the address over'
+      : `Choose another address${release ? `, or ${release}` : ''}`;
+    const message = `Address ${text} is held by ${describe(world, winner, namespace)}. ${cure}.`;
     return byRecreation(ip, { reason: 'AddressTaken', value: text, message }, 'addresses');
   }
   const mac = claimedMac(ip);

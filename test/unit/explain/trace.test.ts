@@ -15,7 +15,11 @@ apiVersion: v1
 kind: Pod
 metadata: {name: ${name}, namespace: ${namespace}, labels: {app: ${name}}}
 ---`;
-const { world, rows: simulated } = simulate(
+const {
+  world,
+  objects,
+  rows: simulated,
+} = simulate(
   read(`
 apiVersion: subnetes.io/v1alpha1
 kind: Vpc
@@ -155,7 +159,16 @@ describe('the answer about a packet', () => {
       ...packet('shop/web', 'shop/db'),
       to: { kind: 'Service', key: 'shop/db', address: '10.96.0.80' },
     } as const;
-    const said = answerOf(world, 'shop', sent, readOvnTrace(dropped('shop/web', 'shop/db')), rows);
+    const trace = readOvnTrace(dropped('shop/web', 'shop/db'));
+    assert.match(
+      answerOf(world, 'shop', sent, trace, rows).answer,
+      /on TCP 8080, where port 80 of the Service leads\.$/,
+    );
+    const ingress = [{ ports: [{ protocol: 'TCP', port: 80 }] }];
+    const mistaken = [...objects.values()].map((each) =>
+      each.kind === 'NetworkPolicy' ? { ...each, spec: { ...each.spec, ingress } } : each,
+    );
+    const said = answerOf(simulate(mistaken).world, 'shop', sent, trace, rows);
     assert.match(
       said.answer,
       /no ingress rule allows shop\/web on TCP 8080\. .* not port 80 of the Service: allow TCP 8080\.$/,
