@@ -63,6 +63,7 @@ const nodeNetwork = (spec: AgentInputs['NodeNetwork']['spec'] = {}): AgentInputs
 /** Who wants objects of every node's kernel. */
 const owners = [
   ...[
+    'arp-answers',
     'egress',
     'services',
     'fallback-route',
