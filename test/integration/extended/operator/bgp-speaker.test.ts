@@ -142,4 +142,14 @@ describe('the BGP speaker', function () {
     await configure(speakerWith({}));
     await learns(0);
   });
+
+  it('leaves no learnt route when it ends before bgpd has withdrawn them', async () => {
+    await configure(speakerWith({ learnExactly: all, maxLearnt: 21 }));
+    await learns(1);
+    // The agent deletes them too, but zebra puts them back while it runs.
+    await run('ip', ['route', 'delete', 'default', 'table', '8320'], { netns });
+    await learns(1);
+    await folder.write('bgpd.conf', undefined);
+    await learns(0);
+  });
 });
