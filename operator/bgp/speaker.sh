@@ -6,10 +6,10 @@ last_pulse= silent=0
 
 end_daemons() {
   kill -KILL $bgpd $bfdd $zebra $mgmtd 2>/dev/null
-  # To end the speaker for good, the agent empties this file and then removes it.
+  # To end the speaker for good, the agent empties bgpd.conf and then removes it.
   [ -n "$zebra" ] && ! grep -qs . $folder/bgpd.conf || return 0
   wait $zebra
-  # Until now, zebra has put back each learnt route that the agent deleted before bgpd withdrew it.
+  # The agent deletes the learnt routes too, but a running zebra puts back those that bgpd has not withdrawn yet.
   for family in -4 -6; do /usr/bin/ip $family route flush table 8320 2>/dev/null; done
   # What zebra has added for IPv4 routes on unnumbered links.
   /usr/bin/ip -4 neighbour flush to 169.254.0.1 nud permanent protocol 11
