@@ -62,7 +62,7 @@ export async function generatedFiles(root: URL): Promise<readonly GeneratedFile[
       text: definitionFiles.map(({ text }) => text).join('---\n'),
     },
     { path: 'crds/editor/manifests.schema.json', text: editorSchema(kinds, header) },
-    { path: 'crds/README.md', text: `<!-- ${header} -->\n\n${fieldReference(kinds, definitions)}` },
+    ...[...fieldReference(kinds, definitions)].map(([path, text]) => ({ path, text: `<!-- ${header} -->\n\n${text}` })),
     ...(await Promise.all(scripts.map(([path, text]) => scriptFile(root, path, header, text)))),
     ...(await Promise.all(
       (

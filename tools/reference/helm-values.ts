@@ -9,7 +9,7 @@ export async function helmValuesPage(): Promise<readonly string[]> {
   return [
     '# Helm values',
     'These are the defaults of [the chart](../install/install.md#helm-kustomize-plain-yaml). `subnetes install -f` takes the same values. ' +
-      'The fields of `networkConfig` are those of [the NetworkConfig](../../crds/README.md#networkconfig).',
+      'The fields of `networkConfig` are those of [the NetworkConfig](../../crds/reference/network-config.md).',
     ...blocks.flatMap((block) => [`## ${Object.keys(parse(block)).join(', ')}`, fenced('yaml', block)]),
   ];
 }

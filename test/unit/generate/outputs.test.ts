@@ -40,7 +40,7 @@ describe('generated files', function () {
   });
 
   it('hold every reason with its cure in the reference', async () => {
-    const text = await readFile(new URL('crds/README.md', root), 'utf8');
+    const text = await readFile(new URL('crds/reference/reasons.md', root), 'utf8');
     for (const { reason, cure } of reasonEntries) {
       assert.ok(text.includes(`| ${reason} |`) && text.includes(cure), reason);
     }
