@@ -111,7 +111,9 @@ export function checkOutput(
     .filter((each) => (ownKind(each) || sourceKind(each) === 'ClusterNetworkPolicy') && !names.has(nameOf(each)))
     // The older of two objects wins a conflict, so that the finding is about the new one.
     .map((each) => ({ ...each, metadata: { creationTimestamp: '2000-01-01T00:00:00Z', ...each.metadata } }));
-  return lint([readManifest('kept', manifestOf(others)), output], tick).filter(({ place }) => place.file === 'output');
+  return lint([readManifest('kept', manifestOf(others)), output], tick).filter(
+    ({ place, severity }) => place.file === 'output' && severity !== 'note',
+  );
 }
 
 /** Kinds of several plugins that Subnetes does not read. Each name ends its group. */

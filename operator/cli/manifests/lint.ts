@@ -20,15 +20,18 @@ export async function lintFiles(paths: readonly string[], flags: LintFlags): Pro
   if (flags.fix) await fixFiles(await readFiles(paths));
   const manifests = await readManifests(paths);
   tellAssumed(manifests, 'default', 'write it into them or into a kustomization');
-  const findings = lint(manifests, () => doing('checking the objects'));
+  const all = lint(manifests, () => doing('checking the objects'));
+  // Notes have a list of their own, so that a script can take an empty `findings` for "no mistakes".
+  const findings = all.filter(({ severity }) => severity !== 'note');
+  const notes = all.filter(({ severity }) => severity === 'note');
   const counts = countsOf(manifests, findings);
   const errors = findings.filter(({ severity }) => severity === 'error').length;
-  if (flags.output === 'sarif') result('json', sarif(findings), '');
+  if (flags.output === 'sarif') result('json', sarif(all), '');
   else
     result(
       flags.output,
-      { findings, ...counts },
-      [...findings.map(line), summary(manifests, findings, counts)].join('\n'),
+      { findings, ...(notes.length > 0 && { notes }), ...counts },
+      [...all.map(line), summary(manifests, findings, counts)].join('\n'),
     );
   return errors > 0 || (flags.strict && findings.length > 0) ? 1 : 0;
 }

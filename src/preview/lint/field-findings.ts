@@ -14,8 +14,11 @@ import { sources } from '../../model/sources.ts';
 import { domainNameFindings } from './cluster-policy-findings.ts';
 import { octalNumbers } from './octal-numbers.ts';
 
-/** How bad a finding is: an `error` does not work; a `warning` depends on the cluster, or is about something without effect. */
-export type Severity = 'error' | 'warning';
+/**
+ * How bad a finding is. An `error` does not work. A `warning` depends on the cluster, or is about something without effect.
+ * A `note` is advice about manifests that work, and never changes the exit code.
+ */
+export type Severity = 'error' | 'warning' | 'note';
 
 /** One mistake. */
 export interface LintFinding {

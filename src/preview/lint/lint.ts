@@ -26,7 +26,7 @@ export function lint(files: readonly ManifestFile[], tick?: Tick): readonly Lint
   const checked = documents.map((document) => {
     step();
     const findings = fieldFindings(document);
-    return { document, findings, isSound: findings.every(({ severity }) => severity === 'warning') };
+    return { document, findings, isSound: findings.every(({ severity }) => severity !== 'error') };
   });
   const sound = checked.flatMap(({ document, isSound }) => (isSound ? [document] : []));
   const unsound = new Set(checked.flatMap(({ document, isSound }) => (isSound ? [] : [document.object.metadata.name])));
@@ -46,7 +46,7 @@ export const textFindings = ({ unreadable, ignored }: ManifestFile): readonly Li
 
 function duplicates(documents: readonly ManifestDocument[]): readonly LintFinding[] {
   const first = new Map<string, ManifestDocument>();
-  return documents.flatMap((document) => {
+  return documents.flatMap((document): readonly LintFinding[] => {
     const { object, place } = document;
     const name = nameOf(object);
     // Several groups have a kind Gateway, and several NetworkPolicy.
@@ -56,9 +56,12 @@ function duplicates(documents: readonly ManifestDocument[]): readonly LintFindin
       first.set(id, document);
       return [];
     }
-    // Two files that need the same object may both have it.
-    if (equal(object, earlier.object)) return [];
     const there = earlier.place();
+    // Two files that need the same object may both have it.
+    if (equal(object, earlier.object)) {
+      const message = `is also in ${there.file}, line ${there.line}, with the same content. The cluster will have one object for both. If you meant two objects, rename one.`;
+      return [{ severity: 'note', code: 'IdenticalCopy', object: name, message, place: place() }];
+    }
     const message = `is also in ${there.file}, line ${there.line}, with another content: kubectl apply would keep the last one. Remove one of the two.`;
     return [{ severity: 'error' as const, code: 'Duplicate', object: name, message, place: place() }];
   });

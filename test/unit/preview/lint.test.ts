@@ -39,6 +39,7 @@ const wrong: Readonly<Record<string, readonly [yaml: string, findings: readonly 
     ['11 RefNotFound'],
   ],
   'an object twice, in two ways': [`${vpc}${vpc.slice(0, -5)}\nspec: {staticRoutes: []}\n`, ['5 Duplicate']],
+  'an object twice, in the same way': [`${vpc}${vpc}`, ['5 IdenticalCopy']],
   'a Helm template': ['metadata:\n  {{- if .Values.vpc }}\n  name: x\n', ['2 Unreadable']],
   'text that is not YAML': ['a: [1, 2\nb: 3\n', ['2 Unreadable']],
   'text that is not YAML, below a no-break space in a comment': [

@@ -51,6 +51,13 @@ describe('manifest files', function () {
     assert.match(await run('plan', folder, '--against', folder), /^0 .*does not enforce.*skipped 1 of 2 objects/s);
   });
 
+  it('pass lint --strict with a note', async () => {
+    for (const name of ['a.yaml', 'b.yaml'])
+      await write(name, '{apiVersion: subnetes.io/v1alpha1, kind: Vpc, metadata: {name: shop}}\n');
+    const { code, stdout } = await runSubnetes(join(folder, 'none'), ['lint', '--strict', folder]);
+    assert.match(`${code} ${stdout}`, /^0 note: .*b\.yaml.*a\.yaml.*\[IdenticalCopy\]\n.*no mistakes found/);
+  });
+
   it('have another version after each change', async () => {
     await write('a.yaml', subnet('[10.2.0.0/24]'));
     const before = await versionOf([folder]);
