@@ -9,11 +9,11 @@ TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
 # The quick targets take what others have compiled. The thorough ones run the OVN that is published.
-test test-unit test-e2e test-kernel test-lifecycle: export KUBERNETES ?= prebuilt
+test test-unit test-e2e test-kernel test-lifecycle test-neighbours: export KUBERNETES ?= prebuilt
 test-all test-kernel test-lifecycle bench: export OVN_BUILD ?= source
 
 help: ## this list
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 setup: node_modules/.package-lock.json ## install what is missing: packages, node modules, OVN versions, kube-apiserver (minutes once, then a second)
 	@$(RUN) tools/setup.ts
@@ -77,6 +77,9 @@ test-e2e: setup build ## run the end-to-end tests of "make test"
 test-lifecycle: build ## follow a cluster of kind and kubeadm through its life, under traffic: install, join, drain, reset, power cut, upgrade, uninstall
 	@node_modules/.bin/mocha --bail 'test/lifecycle/*.test.ts'
 
+test-neighbours: setup build ## run Subnetes with the real Helm, Argo CD, Flux and other add-ons; the first run compiles some of them; FILES=flux chooses files
+	@LANES=$${LANES:-2} $(TESTS) --neighbours $(FILES)
+
 test-kernel: setup build ## run the end-to-end tests on the kernel's datapath, in guests if this kernel has none, and install on two servers
 	@$(TESTS) --kernel $(FILES)
 
@@ -119,4 +122,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind lock release endurance image setup build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle conformance demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-neighbours conformance demo demo-down bench sweep clean

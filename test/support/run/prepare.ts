@@ -1,6 +1,7 @@
 // Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
 import { compiledCoredns } from '../../../tools/coredns/build.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
+import { neighbours } from '../../../tools/neighbours/index.ts';
 import { ovnImage } from '../../../tools/ovn-image.ts';
 import { productImage } from '../../../tools/product-image.ts';
 import { speakerRoot } from '../bed/bgp.ts';
@@ -14,6 +15,10 @@ const needs = [
   { named: /\b(?:newOvnImage|bundledImages)\b/, build: newOvnImage },
   { named: /\b(?:startSpeaker|BGPScene)\b/, build: speakerRoot },
   { named: /\bstartClusterSetDns\(/, build: compiledCoredns },
+  ...Object.entries(neighbours).map(([name, build]) => ({
+    named: new RegExp(`\\bneighbourPrograms\\('${name}'`),
+    build,
+  })),
 ] as const;
 
 /** Finds or builds what these files call for. After a failure their tests try again, and fail or skip themselves. */

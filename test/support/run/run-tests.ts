@@ -1,6 +1,7 @@
 // "make test": runs the test files in several mocha processes side by side and ends with a line "N passed, N failed".
 // Options: --tier NAME chooses folders of test/, --full adds the extended files and repeats more on every OVN version, and --kernel runs the
-// end-to-end tests on the kernel's datapath. Other arguments choose files by a part of their path.
+// end-to-end tests on the kernel's datapath. --neighbours runs the tests with other projects' programs instead.
+// Other arguments choose files by a part of their path.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +18,7 @@ import { type Job, schedule, type TestFile } from './schedule.ts';
 import { Slowness } from './slowness.ts';
 import { Stalls } from './stalls.ts';
 import { type FinishedJob, nameOf, summary, totals } from './summary.ts';
-import { isEndToEnd, isInGate, runsOnEveryOvn, tierOf, tiers } from './tiers.ts';
+import { isEndToEnd, isInGate, runsOnEveryOvn, testsNeighbour, tierOf, tiers } from './tiers.ts';
 
 /** Longer than the longest time-out of a single test, and than a process takes on a machine that is three times as busy. */
 const deadlines = (factor: number, { files }: Job): Deadlines => ({
@@ -32,7 +33,8 @@ const progressEvery = 60_000;
 const { values: options, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: {
-    tier: { type: 'string', multiple: true, default: [...tiers] },
+    tier: { type: 'string', multiple: true, default: tiers.filter((tier) => tier !== 'neighbours') },
+    neighbours: { type: 'boolean' },
     kernel: { type: 'boolean' },
     full: { type: 'boolean', default: false },
   },
@@ -61,7 +63,7 @@ const patience = (job?: Job): number => slowness.factor * (job?.guest ? 3 : lane
 if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.env.LANES} is not a number from 1 on`);
 
 const matching = chooseFiles();
-const withLong = options.full || options.kernel || wanted.length > 0;
+const withLong = options.full || options.kernel || options.neighbours || wanted.length > 0;
 const leftOut = matching.filter((file) => !withLong && !isInGate(file.path));
 const files = matching.filter((file) => !leftOut.includes(file));
 const chosen = chosenOvnVersion();
@@ -117,7 +119,8 @@ report();
 
 function chooseFiles(): readonly TestFile[] {
   const isChosen = (path: string): boolean =>
-    options.tier.some((tier) => tier === tierOf(path)) && (!options.kernel || isEndToEnd(path));
+    (options.neighbours ? testsNeighbour(path) : options.tier.some((tier) => tier === tierOf(path))) &&
+    (!options.kernel || isEndToEnd(path));
   const paths = readdirSync('test', { recursive: true, encoding: 'utf8' })
     .map((path) => `test/${path}`)
     .filter((path) => path.endsWith('.test.ts') && isChosen(path));

@@ -1,7 +1,7 @@
 // What a test file needs, and which command runs it. Its folders alone decide that; docs/contribute/development.md has the same table for people.
 
 /** The folders of test/ whose files the runner starts, from the cheapest to the most expensive. */
-export const tiers = ['unit', 'integration', 'e2e', 'kubernetes', 'kernel', 'servers'] as const;
+export const tiers = ['unit', 'integration', 'e2e', 'kubernetes', 'kernel', 'servers', 'neighbours'] as const;
 
 export type Tier = (typeof tiers)[number];
 
@@ -17,13 +17,19 @@ const isBelow = (path: string, folder: string): boolean => path.includes(`/${fol
 export const isEndToEnd = (path: string): boolean => tierOf(path) !== 'unit' && tierOf(path) !== 'integration';
 
 /** Whether a file starts a control plane, and nodes with a kubelet and containerd. */
-export const needsRealNodes = (path: string): boolean => isEndToEnd(path) && isBelow(path, 'kubernetes');
+export const needsRealNodes = (path: string): boolean =>
+  isEndToEnd(path) && (isBelow(path, 'kubernetes') || tierOf(path) === 'neighbours');
+
+/** Whether "make test-neighbours" runs a file. The tenant that Helm installs is part of "make test" too. */
+export const testsNeighbour = (path: string): boolean =>
+  tierOf(path) === 'neighbours' || path === 'test/kubernetes/helm-tenant.test.ts';
 
 /** Whether a file measures rates, and so needs the machine to itself. */
 export const runsAlone = (path: string): boolean => isBelow(path, 'alone');
 
 /** Whether "make test" runs a file that FILES does not name. */
-export const isInGate = (path: string): boolean => !isBelow(path, 'extended') && tierOf(path) !== 'servers';
+export const isInGate = (path: string): boolean =>
+  !isBelow(path, 'extended') && tierOf(path) !== 'servers' && tierOf(path) !== 'neighbours';
 
 /** Whether a file is repeated on the other versions of OVN, in "make test" or, if `full`, in "make test-all". */
 export const runsOnEveryOvn = (path: string, full: boolean): boolean =>

@@ -1,7 +1,7 @@
 // The folder of a test says what it needs.
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
-import { isInGate, needsRealNodes, standaloneTiers, tierOf } from '../../support/run/tiers.ts';
+import { isInGate, needsRealNodes, standaloneTiers, testsNeighbour, tierOf } from '../../support/run/tiers.ts';
 
 const files = readdirSync(new URL('../..', import.meta.url), { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.test.ts'))
@@ -28,6 +28,12 @@ describe('the tiers of tests', () => {
   it('leave the folders extended and servers to make test-all', () => {
     const paths = ['test/e2e/a.test.ts', 'test/e2e/extended/a.test.ts', 'test/servers/a.test.ts'];
     assert.deepEqual(paths.map(isInGate), [true, false, false]);
+  });
+
+  it('leave the folder neighbours to make test-neighbours, which also runs the tenant that Helm installs', () => {
+    const paths = ['test/neighbours/a.test.ts', 'test/kubernetes/helm-tenant.test.ts', 'test/kubernetes/a.test.ts'];
+    assert.deepEqual(paths.map(isInGate), [false, true, true]);
+    assert.deepEqual(paths.map(testsNeighbour), [true, true, false]);
   });
 
   it('know real nodes by the folder kubernetes, on either datapath', () => {

@@ -1,0 +1,15 @@
+// The programs of other projects that "make test-neighbours" runs together with Subnetes.
+import { fromConda, type ProgramSource } from './sources.ts';
+
+export const neighbours = {
+  argocd: fromConda('argocd', ['argocd']),
+} as const satisfies Readonly<Record<string, ProgramSource>>;
+
+export type NeighbourName = keyof typeof neighbours;
+
+/**
+ * The folder with a project's programs. Write the name as a literal in the test file: the runner looks for that call, and gets the
+ * programs before any test starts.
+ */
+export const neighbourPrograms = (name: NeighbourName, log: (line: string) => void = console.error): Promise<string> =>
+  neighbours[name](log);
