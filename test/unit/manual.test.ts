@@ -18,8 +18,9 @@ const pages = ['start', 'concepts', 'install', 'guides', 'operate', 'reference']
 describe('the manual', () => {
   it('shows only valid manifests of our kinds', () => {
     const shown = pages.flatMap((page) =>
-      [...read(page).matchAll(/^ *```yaml\n(.*?)^ *```/gms)]
-        .flatMap(([, block = '']) => [...parseAllDocuments(block)])
+      [...read(page).matchAll(/^( *)```yaml\n(.*?)^ *```/gms)]
+        .map(([, indent = '', block = '']) => block.replaceAll(new RegExp(`^${indent}`, 'gm'), ''))
+        .flatMap((block) => [...parseAllDocuments(block)])
         .map((document) => ({ page, object: document.toJS() }))
         .filter(({ object }) => object?.apiVersion?.startsWith('subnetes.io/')),
     );
