@@ -31,6 +31,10 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly namespaceSelector?: LabelSelector;
   /**
+   * Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
+   */
+  readonly requireLoadBalancerClass?: boolean;
+  /**
    * What one namespace may take from cidrs and ranges; absent means no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimitsProps;

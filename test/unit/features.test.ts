@@ -104,6 +104,7 @@ describe('messages', () => {
     'src/kernel/wireguard.ts': 'ip',
     'src/kube/kubeconfig/files.ts': 'the YAML library',
     'src/model/kubernetes/kubernetes.ts': 'ours, as a storage format',
+    'src/model/kubernetes/pool-addresses.ts': 'ours, as a storage format',
     'src/node/qos/ceilings.ts': 'tc',
     'src/preview/lint/field-findings.ts':
       'ours: it replaces the example in the message of a CEL rule, and decides nothing',

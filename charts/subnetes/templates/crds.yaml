@@ -8055,6 +8055,9 @@ spec:
                           - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                             message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                       x-kubernetes-list-type: atomic
+                requireLoadBalancerClass:
+                  type: boolean
+                  description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
                 limits:
                   type: object
                   description: What one namespace may take from cidrs and ranges; absent means no limit.

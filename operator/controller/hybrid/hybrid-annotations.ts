@@ -4,7 +4,7 @@ import { type EventRecorder, KubeError, type KubeObject } from '../../../src/kub
 import { sources } from '../../../src/model/sources.ts';
 import { annotationChanges } from '../../../src/topology/hybrid/annotations.ts';
 import { omissionOf } from '../../../src/topology/hybrid/peers.ts';
-import { Stage, type StageContext } from '../stage.ts';
+import { contestedFields, Stage, type StageContext } from '../stage.ts';
 
 interface Answer {
   readonly uid: string;
@@ -45,9 +45,9 @@ export function hybridAnnotationsStage(context: StageContext, events: EventRecor
       try {
         // Annotations pass with a write of the status, so the controller needs no right to change a Node's spec.
         const patch = { metadata: { uid, annotations } };
-        const node = await context.client.patch<KubeObject>(sources.Node.type, { name }, patch, {
-          subresource: 'status',
-        });
+        const node = await contestedFields(context).write(`Node/${name}`, uid, patch, () =>
+          context.client.patch<KubeObject>(sources.Node.type, { name }, patch, { subresource: 'status' }),
+        );
         context.feed.put('Node', node);
       } catch (error) {
         if (!(error instanceof KubeError && error.notFound)) throw error;

@@ -1,27 +1,45 @@
-/** Writes `Service.status.loadBalancer` for Services with addresses from LoadBalancerIPPools, and events for Services that get none or name one that is refused. */
+/** Writes `Service.status.loadBalancer` for Services with addresses from LoadBalancerIPPools, and events for Services that get none, name one that is refused, or have another controller. */
 
 import type { Condition } from '../../../src/api/index.ts';
 import { apiVersionOf, type EventRecorder, type KubeObject } from '../../../src/kube/index.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
-import { pooledCondition } from '../../../src/model/kubernetes/kubernetes.ts';
+import {
+  addressConflictCondition,
+  allocatedSentence,
+  pooledCondition,
+} from '../../../src/model/kubernetes/pool-addresses.ts';
 import { sources } from '../../../src/model/sources.ts';
+import { canonicalAddress } from '../../../src/net/loose.ts';
 import { equal } from '../../../src/store/equal.ts';
+import type { World } from '../../../src/store/store.ts';
+import {
+  type AddressConflict,
+  addressConflictOf,
+  addressesReverted,
+} from '../../../src/topology/services/address-conflicts.ts';
 import { portsToRecord } from '../../../src/topology/services/gateway-services.ts';
 import { lostAnswers } from '../../../src/topology/services/large-answers.ts';
 import { type PoolDecision, poolDecision } from '../../../src/topology/services/load-balancer-pools.ts';
 import { omittedEndpoints } from '../../../src/topology/services/omitted-endpoints.ts';
 import { externalPortsOf } from '../../../src/topology/services/outer-ports.ts';
+import { ContestedError } from '../contested-fields.ts';
 import { patchAt, Stage, type StageContext } from '../stage.ts';
 import { ServiceAddresses } from './service-addresses.ts';
 
+/** A change of a Service's status: it gets addresses and a condition with this message, or it loses some. */
+type Change =
+  | { readonly addresses: readonly string[]; readonly ports: Inputs['Service']['heldPorts']; readonly message: string }
+  | { readonly withdrawn: readonly string[]; readonly conflict: AddressConflict | undefined };
+
 /** What there is to do for a Service. */
 interface Task {
-  /** The wanted addresses of its status; `undefined` leaves it as it is. */
-  readonly addresses: readonly string[] | undefined;
-  readonly ports?: Inputs['Service']['heldPorts'];
-  /** What the condition says about them. */
-  readonly message: string;
-  readonly finding: PoolDecision['finding'];
+  readonly change?: Change | undefined;
+  readonly finding?: PoolDecision['finding'];
+}
+
+interface ServiceStatus {
+  readonly conditions?: readonly Condition[];
+  readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] };
 }
 
 /** The stage. */
@@ -39,16 +57,8 @@ export class LoadBalancerStatus {
     this.#addresses = new ServiceAddresses(context);
     this.#stage = new Stage('load balancer addresses', context).add<Task>({
       kind: 'Service',
-      ask: (world, key) => {
-        const service = world.get('Service', key);
-        const concerned = service?.type === 'LoadBalancer' || service?.pooled;
-        const decision = concerned ? poolDecision(world, key) : undefined;
-        const ports = decision?.addresses && portsToRecord(world, key);
-        const notes = decision?.addresses ? [world.derive(omittedEndpoints, key), lostAnswers(world, key)] : [];
-        const task = taskOf(service, decision, notes, ports);
-        return { ...task, finding: task.finding ?? (service && externalPortsOf(world, service)?.refusal) };
-      },
-      calls: ({ addresses, finding }) => addresses !== undefined || finding !== undefined,
+      ask: taskOf,
+      calls: ({ change, finding }) => change !== undefined || finding !== undefined,
       act: (key, task) => this.#act(key, task),
     });
     context.feed.listen({
@@ -71,12 +81,30 @@ export class LoadBalancerStatus {
     this.#addresses.stop();
   }
 
-  async #act(key: string, { addresses, ports, message, finding }: Task): Promise<boolean> {
+  async #act(key: string, { change, finding }: Task): Promise<boolean> {
     if (finding) this.#tell(key, finding);
     else this.#told.delete(key);
-    if (addresses === undefined) return false;
-    await patchAt(this.#context, 'Service', key, (present) => statusOf(present, addresses, ports, message), 'status');
+    if (change === undefined) return false;
+    try {
+      await this.#write(key, change);
+    } catch (error) {
+      if (error instanceof ContestedError && 'addresses' in change) await this.#reportReverts(key, error);
+      throw error;
+    }
     return true;
+  }
+
+  #write(key: string, change: Change): Promise<unknown> {
+    return patchAt(this.#context, 'Service', key, (present) => statusOf(present, change), 'status');
+  }
+
+  async #reportReverts(key: string, { isNew }: ContestedError): Promise<void> {
+    if (isNew) this.#tell(key, addressesReverted);
+    if (this.#context.store.world.get('Service', key)?.addressConflict === addressesReverted.reason) return;
+    await this.#write(key, { withdrawn: [], conflict: addressesReverted }).catch((error: unknown) => {
+      // The other controller removes conditions too. The pause of the addresses decides when to try again.
+      if (!(error instanceof ContestedError)) throw error;
+    });
   }
 
   #tell(key: string, { reason, message }: NonNullable<Task['finding']>): void {
@@ -89,46 +117,49 @@ export class LoadBalancerStatus {
   }
 }
 
-const allocated = 'The addresses are from a LoadBalancerIPPool.';
-
-function taskOf(
-  service: Inputs['Service'] | undefined,
-  decision: PoolDecision | undefined,
-  notes: readonly (string | undefined)[],
-  ports: Task['ports'],
-): Task {
-  const finding = decision?.finding;
-  const message = [allocated, ...notes].filter((note) => note !== undefined).join(' ');
-  if (!service) return { addresses: undefined, message, finding };
-  const wanted = decision?.addresses;
-  if (wanted) {
+function taskOf(world: World<Inputs>, key: string): Task {
+  const service = world.get('Service', key);
+  if (!service) return {};
+  const { type, pooled, allocated, addressConflict, ingress, heldPorts, pooledMessage, meta } = service;
+  const decision = type === 'LoadBalancer' || pooled ? poolDecision(world, key) : undefined;
+  const conflict = addressConflictOf(world, service);
+  const finding = decision?.finding ?? conflict ?? externalPortsOf(world, service)?.refusal;
+  const addresses = decision?.addresses;
+  if (addresses) {
+    const ports = portsToRecord(world, key);
+    const notes = [allocatedSentence(addresses), world.derive(omittedEndpoints, key), lostAnswers(world, key)];
+    const message = notes.filter((note) => note !== undefined).join(' ');
     const isWritten =
-      service.pooled &&
-      equal(wanted, service.ingress) &&
-      equal(ports, service.heldPorts) &&
-      service.pooledMessage === message;
-    return { addresses: isWritten ? undefined : wanted, ports, message, finding };
+      pooled && equal([addresses, ports, message, undefined], [ingress, heldPorts, pooledMessage, addressConflict]);
+    return { change: isWritten ? undefined : { addresses, ports, message }, finding };
   }
-  // Addresses of a pool are removed with the pool, or when the type of the Service changes.
-  return { addresses: service.pooled && !service.meta.deleting ? [] : undefined, message, finding };
+  if (meta.deleting) return { finding };
+  // Addresses of a pool are removed with the pool, when the type of the Service changes, and when another controller adds its own.
+  if (pooled || allocated) return { change: { withdrawn: allocated ?? ingress, conflict }, finding };
+  return { change: addressConflict === conflict?.reason ? undefined : { withdrawn: [], conflict }, finding };
 }
 
-/** The change of a Service's status. Conditions of other controllers in the same list stay. */
-function statusOf(present: KubeObject, addresses: readonly string[], ports: Task['ports'], message: string): object {
-  const { conditions = [] } = (present as { status?: { conditions?: readonly Condition[] } }).status ?? {};
-  const others = conditions.filter(({ type }) => type !== pooledCondition);
-  const since = conditions.find(({ type }) => type === pooledCondition)?.lastTransitionTime;
-  const own = {
-    type: pooledCondition,
-    status: 'True',
-    reason: 'Allocated',
-    message,
-    lastTransitionTime: since ?? new Date().toISOString(),
+/** The change of a Service's status. Addresses and conditions of other controllers stay, unless the Service gets ours. */
+function statusOf(present: KubeObject, change: Change): object {
+  const { conditions = [], loadBalancer } = (present as { readonly status?: ServiceStatus }).status ?? {};
+  const others = conditions.filter(({ type }) => type !== pooledCondition && type !== addressConflictCondition);
+  const own = (type: string, reason: string, message: string): object => {
+    const since = conditions.find((each) => each.type === type)?.lastTransitionTime;
+    return { type, status: 'True', reason, message, lastTransitionTime: since ?? new Date().toISOString() };
   };
+  if ('addresses' in change) {
+    const { addresses, ports, message } = change;
+    const ingress = addresses.map((ip) => ({ ip, ipMode: 'VIP', ports }));
+    return {
+      status: { loadBalancer: { ingress }, conditions: [...others, own(pooledCondition, 'Allocated', message)] },
+    };
+  }
+  const { withdrawn, conflict } = change;
+  const ingress = (loadBalancer?.ingress ?? []).filter(({ ip = '' }) => !withdrawn.includes(canonicalAddress(ip)));
   return {
     status: {
-      loadBalancer: { ingress: addresses.length > 0 ? addresses.map((ip) => ({ ip, ipMode: 'VIP', ports })) : null },
-      conditions: addresses.length > 0 ? [...others, own] : others,
+      ...(withdrawn.length > 0 ? { loadBalancer: { ingress: ingress.length > 0 ? ingress : null } } : {}),
+      conditions: conflict ? [...others, own(addressConflictCondition, conflict.reason, conflict.message)] : others,
     },
   };
 }

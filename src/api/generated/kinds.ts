@@ -380,7 +380,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   MirrorSession:
     'direction erspan expiresAfterSeconds gre index key matchExpressions matchLabels name nodeInterface operator pod podSelector remote sink values',
   LoadBalancerIPPool:
-    'addressesPerNamespace cidrs key limits matchExpressions matchLabels namespaceSelector operator ranges serviceSelector subnet values',
+    'addressesPerNamespace cidrs key limits matchExpressions matchLabels namespaceSelector operator ranges requireLoadBalancerClass serviceSelector subnet values',
   ProviderNetwork:
     'interface key matchExpressions matchLabels mtu nodeSelector operator routed shared staticRoutes uplinks values',
   BGPPeer:

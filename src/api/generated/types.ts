@@ -2432,6 +2432,10 @@ export interface LoadBalancerIPPoolSpec {
    */
   readonly namespaceSelector?: LabelSelector;
   /**
+   * Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
+   */
+  readonly requireLoadBalancerClass?: boolean;
+  /**
    * What one namespace may take from cidrs and ranges; absent means no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimits;

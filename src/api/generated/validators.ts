@@ -26648,6 +26648,7 @@ const schema24 = {
           required: [],
           additionalProperties: false,
         },
+        requireLoadBalancerClass: { type: 'boolean' },
         limits: {
           type: 'object',
           properties: { addressesPerNamespace: { type: 'integer', minimum: 1, maximum: 1000000 } },
@@ -26763,6 +26764,7 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'ranges' ||
               key1 === 'serviceSelector' ||
               key1 === 'namespaceSelector' ||
+              key1 === 'requireLoadBalancerClass' ||
               key1 === 'limits'
             )
           ) {
@@ -27720,35 +27722,34 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.requireLoadBalancerClass !== undefined) {
+          if (typeof data3.requireLoadBalancerClass !== 'boolean') {
+            const err58 = {
+              instancePath: instancePath + '/spec/requireLoadBalancerClass',
+              schemaPath: '#/properties/spec/properties/requireLoadBalancerClass/type',
+              keyword: 'type',
+              params: { type: 'boolean' },
+              message: 'must be boolean',
+            };
+            if (vErrors === null) {
+              vErrors = [err58];
+            } else {
+              vErrors.push(err58);
+            }
+            errors++;
+          }
+        }
         if (data3.limits !== undefined) {
-          const data27 = data3.limits;
-          if (data27 && typeof data27 == 'object' && !Array.isArray(data27)) {
-            for (const key8 in data27) {
+          const data28 = data3.limits;
+          if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
+            for (const key8 in data28) {
               if (!(key8 === 'addressesPerNamespace')) {
-                const err58 = {
+                const err59 = {
                   instancePath: instancePath + '/spec/limits',
                   schemaPath: '#/properties/spec/properties/limits/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err58];
-                } else {
-                  vErrors.push(err58);
-                }
-                errors++;
-              }
-            }
-            if (data27.addressesPerNamespace !== undefined) {
-              const data28 = data27.addressesPerNamespace;
-              if (!(typeof data28 == 'number' && !(data28 % 1) && !isNaN(data28) && isFinite(data28))) {
-                const err59 = {
-                  instancePath: instancePath + '/spec/limits/addressesPerNamespace',
-                  schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err59];
@@ -27757,29 +27758,32 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (typeof data28 == 'number' && isFinite(data28)) {
-                if (data28 > 1000000 || isNaN(data28)) {
-                  const err60 = {
+            }
+            if (data28.addressesPerNamespace !== undefined) {
+              const data29 = data28.addressesPerNamespace;
+              if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
+                const err60 = {
+                  instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                  schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err60];
+                } else {
+                  vErrors.push(err60);
+                }
+                errors++;
+              }
+              if (typeof data29 == 'number' && isFinite(data29)) {
+                if (data29 > 1000000 || isNaN(data29)) {
+                  const err61 = {
                     instancePath: instancePath + '/spec/limits/addressesPerNamespace',
                     schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/maximum',
                     keyword: 'maximum',
                     params: { comparison: '<=', limit: 1000000 },
                     message: 'must be <= 1000000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err60];
-                  } else {
-                    vErrors.push(err60);
-                  }
-                  errors++;
-                }
-                if (data28 < 1 || isNaN(data28)) {
-                  const err61 = {
-                    instancePath: instancePath + '/spec/limits/addressesPerNamespace',
-                    schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1 },
-                    message: 'must be >= 1',
                   };
                   if (vErrors === null) {
                     vErrors = [err61];
@@ -27788,10 +27792,25 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+                if (data29 < 1 || isNaN(data29)) {
+                  const err62 = {
+                    instancePath: instancePath + '/spec/limits/addressesPerNamespace',
+                    schemaPath: '#/properties/spec/properties/limits/properties/addressesPerNamespace/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err62];
+                  } else {
+                    vErrors.push(err62);
+                  }
+                  errors++;
+                }
               }
             }
           } else {
-            const err62 = {
+            const err63 = {
               instancePath: instancePath + '/spec/limits',
               schemaPath: '#/properties/spec/properties/limits/type',
               keyword: 'type',
@@ -27799,35 +27818,17 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err62];
+              vErrors = [err63];
             } else {
-              vErrors.push(err62);
+              vErrors.push(err63);
             }
             errors++;
           }
         }
       } else {
-        const err63 = {
+        const err64 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
-          keyword: 'type',
-          params: { type: 'object' },
-          message: 'must be object',
-        };
-        if (vErrors === null) {
-          vErrors = [err63];
-        } else {
-          vErrors.push(err63);
-        }
-        errors++;
-      }
-    }
-    if (data.status !== undefined) {
-      const data29 = data.status;
-      if (!(data29 && typeof data29 == 'object' && !Array.isArray(data29))) {
-        const err64 = {
-          instancePath: instancePath + '/status',
-          schemaPath: '#/properties/status/type',
           keyword: 'type',
           params: { type: 'object' },
           message: 'must be object',
@@ -27840,8 +27841,26 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
         errors++;
       }
     }
+    if (data.status !== undefined) {
+      const data30 = data.status;
+      if (!(data30 && typeof data30 == 'object' && !Array.isArray(data30))) {
+        const err65 = {
+          instancePath: instancePath + '/status',
+          schemaPath: '#/properties/status/type',
+          keyword: 'type',
+          params: { type: 'object' },
+          message: 'must be object',
+        };
+        if (vErrors === null) {
+          vErrors = [err65];
+        } else {
+          vErrors.push(err65);
+        }
+        errors++;
+      }
+    }
   } else {
-    const err65 = {
+    const err66 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -27849,9 +27868,9 @@ function validate23(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err65];
+      vErrors = [err66];
     } else {
-      vErrors.push(err65);
+      vErrors.push(err66);
     }
     errors++;
   }

@@ -29,6 +29,7 @@ import {
   type ServiceObject,
   type ServiceType,
 } from './kubernetes-objects.ts';
+import { type PoolAddressFacts, poolAddressFacts } from './pool-addresses.ts';
 import { type StatefulSetReference, statefulSetOf } from './stateful-sets.ts';
 import { type VirtualMachineReference, virtualMachineOf } from './virtual-machines.ts';
 import { type Workload, workloadOf } from './workload.ts';
@@ -122,7 +123,7 @@ export interface ServicePort {
 }
 
 /** A Service: with addresses, or headless (`clusterIPs` is empty). */
-export interface ServiceFacts extends BackupFacts {
+export interface ServiceFacts extends BackupFacts, PoolAddressFacts {
   readonly meta: Meta;
   readonly type: ServiceType;
   /** Canonical addresses, one per family at most; empty for a headless Service. */
@@ -153,10 +154,6 @@ export interface ServiceFacts extends BackupFacts {
   readonly ingress: readonly string[];
   /** The ports that the status lists for its first address: see `portsToRecord`. */
   readonly heldPorts?: readonly { readonly port: number; readonly protocol: string }[];
-  /** Whether its status carries the condition {@link pooledCondition}: a pool of ours gave those addresses. */
-  readonly pooled: boolean;
-  /** The message of that condition. */
-  readonly pooledMessage?: string;
   /** Its condition {@link nodeReachCondition}, which only Services in private Vpcs have. */
   readonly nodeReach?: NodeReach;
   /** Its condition {@link externalPortsCondition}, which only Services with `externalIPs` have. */
@@ -322,11 +319,7 @@ export function nodeFacts(node: CoreObject): NodeFacts {
   };
 }
 
-/**
- * `status.conditions[].type` of a Service that got its addresses from a LoadBalancerIPPool. It is stored in clusters:
- * never change it.
- */
-export const pooledCondition = 'subnetes.io/AddressAllocated';
+export { pooledCondition } from './pool-addresses.ts';
 
 /** `status.conditions[].type` of a Service whose endpoints are all in private Vpcs. It is stored in clusters: never change it. */
 export const nodeReachCondition = 'subnetes.io/ReachableFromNodes';
@@ -368,7 +361,9 @@ const isForOthers = ({ labels }: { readonly labels?: Readonly<Record<string, str
 
 /** Facts of a Service. */
 export function serviceFacts({ metadata, spec = {}, status }: ServiceObject): ServiceFacts {
-  const allocated = status?.conditions?.find(({ type }) => type === pooledCondition);
+  const ingress = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, hostname }) =>
+    ip ? canonicalAddress(ip) : (hostname ?? []),
+  );
   const heldPorts = status?.loadBalancer?.ingress?.[0]?.ports?.map(({ port, protocol }) => ({ port, protocol }));
   const { healthCheckNodePort, loadBalancerClass, loadBalancerIP } = spec;
   const clusterIPs = spec.clusterIPs ?? (spec.clusterIP ? [spec.clusterIP] : []);
@@ -402,12 +397,9 @@ export function serviceFacts({ metadata, spec = {}, status }: ServiceObject): Se
     internalLocal: spec.internalTrafficPolicy === 'Local',
     ...(healthCheckNodePort ? { healthCheckNodePort } : {}),
     labels: metadata.labels ?? {},
-    ingress: (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, hostname }) =>
-      ip ? canonicalAddress(ip) : (hostname ?? []),
-    ),
+    ingress,
     ...(heldPorts ? { heldPorts } : {}),
-    pooled: allocated !== undefined,
-    ...(allocated?.message ? { pooledMessage: allocated.message } : {}),
+    ...poolAddressFacts(status?.conditions ?? [], ingress),
     ...nodeReachIn(status),
     ...externalPortsIn(status),
     foreignProxy: isForOthers(metadata),

@@ -8,7 +8,7 @@ import type { World } from '../../store/store.ts';
 
 /**
  * `Service.spec.loadBalancerClass` of Services that get addresses from a LoadBalancerIPPool. Services without a class
- * do too.
+ * do too, unless the pool has `requireLoadBalancerClass`.
  */
 export const poolClass = 'subnetes.io/pool';
 
@@ -22,6 +22,7 @@ export const isOurs = ({ type, loadBalancerClass, pooled, ingress, meta }: Servi
 export function permits(world: World<Inputs>, { spec }: Inputs['LoadBalancerIPPool'], service: ServiceFacts): boolean {
   const namespace = world.get('Namespace', service.meta.namespace)?.labels ?? {};
   return (
+    (!spec.requireLoadBalancerClass || service.loadBalancerClass === poolClass) &&
     (spec.serviceSelector === undefined || selects(spec.serviceSelector, service.labels)) &&
     (spec.namespaceSelector === undefined || selects(spec.namespaceSelector, namespace))
   );

@@ -313,6 +313,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
   LoadBalancerIPPool: [
     {
       cidrs: ['192.0.2.0/28'],
+      requireLoadBalancerClass: true,
       ranges: ['192.0.2.20-192.0.2.29'],
       serviceSelector: selector,
       limits: { addressesPerNamespace: 2 },

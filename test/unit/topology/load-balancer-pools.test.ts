@@ -42,6 +42,14 @@ function decisions(...objects: readonly AnyObject[]): Readonly<Record<string, re
 describe('addresses of Services of type LoadBalancer', () => {
   const two = pool('p', { ranges: ['203.0.113.1-203.0.113.2'] });
 
+  it('go only to Services of the class if the pool requires it', () => {
+    const classOnly = pool('p', { ranges: ['203.0.113.1-203.0.113.2'], requireLoadBalancerClass: true });
+    const services = [balanced('a'), balanced('b', { spec: { loadBalancerClass: 'subnetes.io/pool' } })];
+    assert.deepEqual(decisions(classOnly, ...services), { b: ['203.0.113.1'] });
+    const other = pool('q', { ranges: ['203.0.113.9'], serviceSelector: { matchLabels: { tier: 'public' } } });
+    assert.deepEqual(decisions(classOnly, other, ...services), { a: 'NoPool', b: ['203.0.113.1'] });
+  });
+
   it('go to the older Service first, then by name', () => {
     const later = balanced('a', { created: '2026-03-01T00:00:00Z' });
     assert.deepEqual(decisions(two, later, balanced('c'), balanced('b')), {

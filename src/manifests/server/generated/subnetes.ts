@@ -906,6 +906,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           },
         },
       },
+      requireLoadBalancerClass: { type: 'boolean' },
       limits: { type: 'object', properties: { addressesPerNamespace: { type: 'integer' } } },
     },
   },

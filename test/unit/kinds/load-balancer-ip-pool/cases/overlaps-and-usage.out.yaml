@@ -4,7 +4,7 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: True Ready
+    Ready: "True Ready: Another load balancer controller writes the addresses of Service t/web, which this pool selects too. Set spec.requireLoadBalancerClass to limit the pool to Services of the class subnetes.io/pool, or stop the other controller."
     status:
       ipv4:
         total: "4"
