@@ -46,7 +46,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Prefixes
           type: string
-          jsonPath: .status.prefixes
+          jsonPath: .status.printed.prefixes
           priority: 1
         - name: Message
           type: string
@@ -356,7 +356,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -400,6 +400,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: integer
                   description: How many nodes are selected.

@@ -22,10 +22,10 @@ spec:
       additionalPrinterColumns:
         - name: Gateways
           type: string
-          jsonPath: .spec.gateways
+          jsonPath: .status.printed.gateways
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Pods
           type: integer
           jsonPath: .status.pods.selected
@@ -276,7 +276,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -320,6 +320,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 vpc:
                   type: string
                   description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.

@@ -65,7 +65,7 @@ spec:
           priority: 1
         - name: Translated To
           type: string
-          jsonPath: .status.translatedTo
+          jsonPath: .status.printed.translatedTo
           priority: 1
         - name: Message
           type: string
@@ -453,7 +453,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -497,6 +497,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 ipv4:
                   type: string
                   description: The IPv4 address.

@@ -277,7 +277,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -321,6 +321,10 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 pods:
                   type: object
                   description: How many pods podSelector selects.

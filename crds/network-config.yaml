@@ -348,6 +348,12 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies."
+                  enum:
+                    - Evict
+                    - Report
                 narrowWatches:
                   type: string
                   description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
@@ -632,7 +638,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -864,6 +870,16 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
+                  enum:
+                    - Evict
+                    - Report
+                misplacedPodsSince:
+                  type: string
+                  description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+                  format: date-time
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.

@@ -25,7 +25,7 @@ spec:
           jsonPath: .spec.server
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
         - name: Link
           type: string
           jsonPath: .status.link
@@ -192,7 +192,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -236,6 +236,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: array
                   description: The border nodes of this cluster.

@@ -34,7 +34,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Interfaces
           type: string
-          jsonPath: .spec.interfaces
+          jsonPath: .status.printed.interfaces
           priority: 1
         - name: Message
           type: string
@@ -422,7 +422,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -466,6 +466,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 members:
                   type: integer
                   description: The number of interfaces in the group.

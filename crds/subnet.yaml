@@ -25,7 +25,7 @@ spec:
           jsonPath: .spec.vpc
         - name: CIDR
           type: string
-          jsonPath: .spec.cidrs
+          jsonPath: .status.printed.cidrs
         - name: V4 Used
           type: string
           jsonPath: .status.ipv4.used
@@ -1050,7 +1050,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1094,6 +1094,17 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 vni:
                   type: integer
                   description: The VNI of spec.evpn, while it is in effect.

@@ -39,7 +39,7 @@ spec:
           priority: 1
         - name: Services
           type: string
-          jsonPath: .status.clusterServices
+          jsonPath: .status.printed.clusterServices
           priority: 1
         - name: Version
           type: string
@@ -419,7 +419,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -463,6 +463,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 router:
                   type: string
                   description: The name of the OVN logical router.

@@ -34,6 +34,13 @@ export function namespace(scope: Construct, id: string): ApiObject {
   return new ApiObject(scope, `namespace-${id}`, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: id } });
 }
 
+/** A Namespace named by its id, whose pods wait for a Subnet of their own and never start in the default Subnet. */
+export function tenantNamespace(scope: Construct, id: string): ApiObject {
+  const object = namespace(scope, id);
+  object.metadata.addLabel('subnetes.io/default-subnet', 'never');
+  return object;
+}
+
 /** A Pod named by its id that answers HTTP at port 8080: `/hostname` says who it is, its namespace included. */
 export function pod(
   scope: Construct,

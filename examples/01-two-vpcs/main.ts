@@ -4,7 +4,7 @@
  */
 import { App, Chart } from 'cdk8s';
 import { Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'two-vpcs');
@@ -17,7 +17,7 @@ const clusterServices = [
 
 // The teams know nothing of each other, so both chose 10.1.0.0/24. No pod says which Vpc it is in: its namespace does.
 for (const team of ['red', 'blue']) {
-  namespace(chart, team);
+  tenantNamespace(chart, team);
   const vpc = new Vpc(chart, team, { spec: { clusterServices } });
   new Subnet(chart, `${team}-web`, {
     spec: { vpc, cidrs: ['10.1.0.0/24'], namespaceSelector: onlyNamespace(team) },

@@ -3,6 +3,8 @@
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: red
 ---
 apiVersion: subnetes.io/v1alpha1
@@ -31,6 +33,8 @@ spec:
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: blue
 ---
 apiVersion: subnetes.io/v1alpha1

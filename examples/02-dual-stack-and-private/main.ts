@@ -5,12 +5,12 @@
  */
 import { App, Chart } from 'cdk8s';
 import { Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'dual-stack-and-private');
 
-namespace(chart, 'shop');
+tenantNamespace(chart, 'shop');
 
 // Nodes reach its pods, as kubelets' probes must. The default Vpc has ovn0 and the ranges of the NetworkConfig; this one brings its own.
 const vpc = new Vpc(chart, 'shop', {

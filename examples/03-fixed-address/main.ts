@@ -5,12 +5,12 @@
  */
 import { App, Chart } from 'cdk8s';
 import { IP, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'fixed-address');
 
-namespace(chart, 'ledger');
+tenantNamespace(chart, 'ledger');
 const vpc = new Vpc(chart, 'ledger');
 const subnet = new Subnet(chart, 'ledger-members', {
   spec: {

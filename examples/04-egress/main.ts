@@ -5,12 +5,12 @@
  */
 import { App, Chart } from 'cdk8s';
 import { Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'egress');
 
-namespace(chart, 'office');
+tenantNamespace(chart, 'office');
 
 // A port on each node is what Distributed egress leaves through.
 const vpc = new Vpc(chart, 'office', {

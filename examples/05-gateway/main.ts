@@ -5,12 +5,12 @@
  */
 import { App, Chart } from 'cdk8s';
 import { Egress, Gateway, ProviderNetwork, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'gateway');
 
-namespace(chart, 'lab');
+tenantNamespace(chart, 'lab');
 
 // The network card that leads to the physical network: eth1 on every node. It must not carry anything else.
 const providerNetwork = new ProviderNetwork(chart, 'campus', { spec: { uplinks: [{ interface: 'eth1' }] } });

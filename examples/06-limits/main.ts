@@ -5,12 +5,12 @@
  */
 import { App, Chart } from 'cdk8s';
 import { IP, QoSPolicy, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'limits');
 
-namespace(chart, 'studio');
+tenantNamespace(chart, 'studio');
 const vpc = new Vpc(chart, 'studio');
 
 // The admin's word: no pod here sends or receives more than this, whatever a QoSPolicy says.

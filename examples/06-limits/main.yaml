@@ -3,6 +3,8 @@
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: studio
 ---
 apiVersion: subnetes.io/v1alpha1

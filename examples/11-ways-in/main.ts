@@ -4,12 +4,12 @@
  */
 import { ApiObject, App, Chart } from 'cdk8s';
 import { Gateway, IP, LoadBalancerIPPool, ProviderNetwork, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'ways-in');
 
-namespace(chart, 'store');
+tenantNamespace(chart, 'store');
 
 // The same as in example 5.
 const providerNetwork = new ProviderNetwork(chart, 'campus', { spec: { uplinks: [{ interface: 'eth1' }] } });

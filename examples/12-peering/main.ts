@@ -4,13 +4,13 @@
  */
 import { ApiObject, App, Chart } from 'cdk8s';
 import { Subnet, Vpc, VpcPeering } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'peering');
 
 const vpcOf = (team: string, cidrs: readonly string[]): Vpc => {
-  namespace(chart, team);
+  tenantNamespace(chart, team);
   const vpc = new Vpc(chart, team);
   new Subnet(chart, `${team}-floor`, { spec: { vpc, cidrs, namespaceSelector: onlyNamespace(team) } });
   return vpc;

@@ -3,6 +3,8 @@
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: mill
 ---
 apiVersion: subnetes.io/v1alpha1
@@ -41,6 +43,8 @@ spec:
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: bakery
 ---
 apiVersion: subnetes.io/v1alpha1

@@ -4,14 +4,14 @@
  */
 import { App, Chart } from 'cdk8s';
 import { NetworkAttachment, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'additional-interface');
 const cidrs = ['10.13.0.0/24', 'fd00:10:13::/64'];
 
-namespace(chart, 'depot');
-namespace(chart, 'disks');
+tenantNamespace(chart, 'depot');
+tenantNamespace(chart, 'disks');
 
 new Subnet(chart, 'depot-web', {
   spec: { vpc: new Vpc(chart, 'depot', { spec: {} }), cidrs, namespaceSelector: onlyNamespace('depot') },

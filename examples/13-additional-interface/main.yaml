@@ -3,11 +3,15 @@
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: depot
 ---
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: disks
 ---
 apiVersion: subnetes.io/v1alpha1

@@ -4,7 +4,7 @@
  */
 import { ApiObject, App, Chart } from 'cdk8s';
 import { BGPPeer, Gateway, IP, LoadBalancerIPPool, ProviderNetwork, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { namespace, onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'bgp');
@@ -28,7 +28,7 @@ new ApiObject(chart, 'news', {
 pod(chart, 'news-0', { namespace: 'kiosk', node: 'n2', labels: { app: 'news' } });
 
 // A private Vpc behind a routed Gateway. No network has this range: it exists only in the nodes.
-namespace(chart, 'harbour');
+tenantNamespace(chart, 'harbour');
 const providerNetwork = new ProviderNetwork(chart, 'routed', { spec: { uplinks: [{ routed: true }] } });
 const outside = new Subnet(chart, 'routed-outside', {
   spec: {

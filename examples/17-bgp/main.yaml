@@ -40,6 +40,8 @@ spec:
 apiVersion: v1
 kind: Namespace
 metadata:
+  labels:
+    subnetes.io/default-subnet: never
   name: harbour
 ---
 apiVersion: subnetes.io/v1alpha1

@@ -4,7 +4,7 @@
  */
 import { App, Chart } from 'cdk8s';
 import { Gateway, IP, NetworkAttachment, ProviderNetwork, Subnet, Vpc } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'private-cloud');
@@ -12,7 +12,7 @@ const metadata = { namespace: 'branch' };
 const namespaceSelector = onlyNamespace('branch');
 const allowedNamespaces = { from: 'Selector', selector: namespaceSelector } as const;
 
-namespace(chart, 'branch');
+tenantNamespace(chart, 'branch');
 
 // The same as in example 5.
 const providerNetwork = new ProviderNetwork(chart, 'campus', { spec: { uplinks: [{ interface: 'eth1' }] } });

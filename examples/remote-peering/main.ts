@@ -4,7 +4,7 @@
  */
 import { ApiObject, App, Chart } from 'cdk8s';
 import { Subnet, Vpc, VpcPeering } from 'subnetes/constructs';
-import { namespace, onlyNamespace, pod } from '../workload.ts';
+import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
 
 const east = { cluster: 'east', team: 'storefront', range: '10.21.0.0/24' };
 const west = { cluster: 'west', team: 'stock', range: '10.22.0.0/24' };
@@ -14,7 +14,7 @@ const [own, other] = process.argv[2] === 'east' ? [east, west] : [west, east];
 const app = new App();
 const chart = new Chart(app, own.cluster);
 
-namespace(chart, own.team);
+tenantNamespace(chart, own.team);
 const vpc = new Vpc(chart, own.team);
 new Subnet(chart, `${own.team}-pods`, {
   spec: { vpc, cidrs: [own.range], namespaceSelector: onlyNamespace(own.team) },

@@ -10,7 +10,7 @@ import {
   vpcClassStep,
   vpcStep,
 } from '../../src/allocation/lifecycle.ts';
-import { apiVersion, defaultName, inUseFinalizer, labels } from '../../src/api/index.ts';
+import { apiVersion, defaultName, inUseFinalizer, labels, timestamp } from '../../src/api/index.ts';
 import { KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Inputs } from '../../src/model/facts.ts';
 import { ownerReferenceOf } from '../../src/model/kubernetes/stateful-sets.ts';
@@ -46,7 +46,10 @@ export class Finalizers {
       })
       .add<boolean>({
         kind: 'NetworkConfig',
-        ask: (world, key) => world.get('NetworkConfig', key)?.defaultsCreated === false,
+        ask: (world, key) => {
+          const config = world.get('NetworkConfig', key);
+          return config !== undefined && !(config.defaultsCreated && config.initialMisplacedPods);
+        },
         calls: (missing) => missing,
         act: (key) => this.#makeDefaults(key),
       });
@@ -121,9 +124,17 @@ export class Finalizers {
   async #makeDefaults(key: string): Promise<void> {
     const config: Inputs['NetworkConfig'] | undefined = this.#context.store.world.get('NetworkConfig', key);
     if (!config) return;
+    if (config.defaultsCreated) {
+      // An upgrade must evict nothing, and must not turn Subnets red because of pods that were misplaced before it.
+      const status = { misplacedPods: 'Report', misplacedPodsSince: timestamp(new Date()) };
+      await patchAt(this.#context, 'NetworkConfig', key, { status }, 'status');
+      return;
+    }
     // Only a new installation comes here. The verdict is recorded first, so that no pod ever has the other one.
-    if (!config.initialEnforcement)
-      await patchAt(this.#context, 'NetworkConfig', key, { status: { policyEnforcement: 'Strict' } }, 'status');
+    if (!config.initialEnforcement || !config.initialMisplacedPods) {
+      const status = { policyEnforcement: 'Strict', misplacedPods: 'Evict' };
+      await patchAt(this.#context, 'NetworkConfig', key, { status }, 'status');
+    }
     await this.#make('Vpc', { nodeAttachment: {} });
     const cidrs = config.spec.podCidrs ?? [];
     if (cidrs.length > 0) await this.#make('Subnet', { vpc: defaultName, default: true, cidrs });

@@ -3,6 +3,7 @@
  * at most once a second for one object. The status of an IP that is not ready yet waits a few seconds, which saves a write
  * for each pod.
  */
+
 import {
   apiVersion,
   buildConditions,
@@ -12,7 +13,9 @@ import {
   type KindName,
   kinds as kindDescriptors,
   sameConditions,
+  timestamp,
 } from '../../src/api/index.ts';
+import { printedLists } from '../../src/api/printed-lists.ts';
 import { isEndedByPerson } from '../../src/api/reason-lookup.ts';
 import { allKinds } from '../../src/kinds/index.ts';
 import type { News, Report } from '../../src/kinds/kind.ts';
@@ -35,6 +38,7 @@ interface Reported {
     readonly uid: string;
     readonly labels?: Readonly<Record<string, string>>;
   };
+  readonly spec?: Readonly<Record<string, unknown>>;
   readonly status?: Readonly<Record<string, unknown>> & { readonly conditions?: readonly Condition[] };
 }
 
@@ -75,7 +79,7 @@ export class Reporter {
 
   #isWritten(kind: KindName, key: string, said: Report): boolean {
     const present = this.#context.store.raw(kind, key) as Reported | undefined;
-    if (!present || newStatus(said, present)) return false;
+    if (!present || newStatus(kind, said, present)) return false;
     this.#waitingSince.delete(`${kind}/${key}`);
     return true;
   }
@@ -83,7 +87,7 @@ export class Reporter {
   async #write(kind: KindName, key: string, said: Report): Promise<boolean> {
     const present = this.#context.store.raw(kind, key) as Reported | undefined;
     if (!present) return false;
-    const status = newStatus(said, present);
+    const status = newStatus(kind, said, present);
     if (!status) {
       this.#waitingSince.delete(`${kind}/${key}`);
       return false;
@@ -97,7 +101,7 @@ export class Reporter {
     // Computed when its turn comes, because an earlier write of this process may have changed the object.
     const patch = (now: unknown) => {
       if ((now as Reported).metadata.uid !== present.metadata.uid) return undefined;
-      const latest = newStatus(said, now as Reported);
+      const latest = newStatus(kind, said, now as Reported);
       return latest && { status: latest };
     };
     await patchAt(this.#context, kind, key, patch, 'status');
@@ -155,7 +159,8 @@ export class Reporter {
 
 /** The status to write, or `undefined` if it has not changed. Fields that are gone are null, so that the merge patch removes them. */
 function newStatus(
-  { verdicts, status }: Report,
+  kind: KindName,
+  { verdicts, status, recordsEdits }: Report,
   present: Reported,
 ): (Record<string, unknown> & { conditions: readonly Condition[] }) | undefined {
   const previous = present.status?.conditions ?? [];
@@ -169,11 +174,16 @@ function newStatus(
     { ...verdicts, Programmed: programmed },
     { generation, previous, now: new Date() },
   );
-  const fields = Object.entries(status).filter(([name, value]) => !equal(present.status?.[name], value));
+  const printed = printedLists(kind, { spec: present.spec, status: { ...present.status, ...status } });
+  const fields = Object.entries({ ...status, printed }).filter(
+    ([name, value]) => !equal(present.status?.[name], value),
+  );
   const sameFields = fields.length === 0 && present.status?.observedGeneration === generation;
   if (sameFields && sameConditions(conditions, previous)) return undefined;
+  const isEdited = generation > 1 && present.status?.observedGeneration !== generation;
   return {
     ...Object.fromEntries(fields.map(([name, value]) => [name, replacing(present.status?.[name], value)])),
+    ...(recordsEdits && isEdited && { editedAt: timestamp(new Date()) }),
     observedGeneration: generation,
     conditions,
   };

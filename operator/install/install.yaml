@@ -49,7 +49,7 @@ spec:
           priority: 1
         - name: Services
           type: string
-          jsonPath: .status.clusterServices
+          jsonPath: .status.printed.clusterServices
           priority: 1
         - name: Version
           type: string
@@ -429,7 +429,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -473,6 +473,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 router:
                   type: string
                   description: The name of the OVN logical router.
@@ -727,7 +734,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -917,7 +924,7 @@ spec:
           jsonPath: .spec.server
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
         - name: Link
           type: string
           jsonPath: .status.link
@@ -1084,7 +1091,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1128,6 +1135,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: array
                   description: The border nodes of this cluster.
@@ -1668,7 +1682,7 @@ spec:
           jsonPath: .spec.vpc
         - name: CIDR
           type: string
-          jsonPath: .spec.cidrs
+          jsonPath: .status.printed.cidrs
         - name: V4 Used
           type: string
           jsonPath: .status.ipv4.used
@@ -2693,7 +2707,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -2737,6 +2751,17 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 vni:
                   type: integer
                   description: The VNI of spec.evpn, while it is in effect.
@@ -3572,7 +3597,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -3694,7 +3719,7 @@ spec:
           jsonPath: .status.ranges
         - name: Leaves As
           type: string
-          jsonPath: .status.addresses[0]
+          jsonPath: .status.printed.addresses
         - name: Ready
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].status
@@ -4099,7 +4124,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -4143,6 +4168,48 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                peers:
+                  type: array
+                  description: The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: Another VpcClaim.
+                    properties:
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      uid:
+                        type: string
+                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        maxLength: 160
+                    required:
+                      - namespace
+                      - name
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
                 class:
                   type: string
                   description: The VpcClass.
@@ -4696,7 +4763,7 @@ spec:
           priority: 1
         - name: Translated To
           type: string
-          jsonPath: .status.translatedTo
+          jsonPath: .status.printed.translatedTo
           priority: 1
         - name: Message
           type: string
@@ -5084,7 +5151,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5128,6 +5195,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 ipv4:
                   type: string
                   description: The IPv4 address.
@@ -5348,7 +5422,7 @@ spec:
           jsonPath: .spec.vpc
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Active
           type: string
           jsonPath: .status.activeNode
@@ -5644,7 +5718,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5688,6 +5762,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 addresses:
                   type: array
                   description: Its addresses, the router's first.
@@ -5797,10 +5878,10 @@ spec:
       additionalPrinterColumns:
         - name: Gateways
           type: string
-          jsonPath: .spec.gateways
+          jsonPath: .status.printed.gateways
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Pods
           type: integer
           jsonPath: .status.pods.selected
@@ -6051,7 +6132,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6095,6 +6176,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 vpc:
                   type: string
                   description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
@@ -6433,7 +6521,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6477,6 +6565,10 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 pods:
                   type: object
                   description: How many pods podSelector selects.
@@ -6849,7 +6941,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6968,7 +7060,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Interfaces
           type: string
-          jsonPath: .spec.interfaces
+          jsonPath: .status.printed.interfaces
           priority: 1
         - name: Message
           type: string
@@ -7356,7 +7448,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7400,6 +7492,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 members:
                   type: integer
                   description: The number of interfaces in the group.
@@ -7479,7 +7578,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
           priority: 1
         - name: Message
           type: string
@@ -7678,7 +7777,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7722,6 +7821,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 startedAt:
                   type: string
                   description: When it began.
@@ -8073,7 +8179,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8391,7 +8497,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8544,7 +8650,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Prefixes
           type: string
-          jsonPath: .status.prefixes
+          jsonPath: .status.printed.prefixes
           priority: 1
         - name: Message
           type: string
@@ -8854,7 +8960,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8898,6 +9004,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: integer
                   description: How many nodes are selected.
@@ -9251,7 +9364,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -9589,7 +9702,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10277,7 +10390,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10420,7 +10533,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10545,7 +10658,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10961,6 +11074,12 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies."
+                  enum:
+                    - Evict
+                    - Report
                 narrowWatches:
                   type: string
                   description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
@@ -11245,7 +11364,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -11477,6 +11596,16 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
+                  enum:
+                    - Evict
+                    - Report
+                misplacedPodsSince:
+                  type: string
+                  description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+                  format: date-time
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.
@@ -11737,7 +11866,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -12059,6 +12188,12 @@ rules:
       - get
       - list
       - watch
+  - apiGroups:
+      - ""
+    resources:
+      - pods/eviction
+    verbs:
+      - create
   - apiGroups:
       - ""
     resources:

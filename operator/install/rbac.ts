@@ -61,6 +61,8 @@ export const controllerRules: readonly PolicyRule[] = [
   // Their finalizers, spec.allocated of a claim, and a pool's note for backups.
   ours(plurals([kinds.ProviderNetwork, kinds.VpcClass, kinds.VpcClaim, kinds.LoadBalancerIPPool]), ['patch']),
   core(['namespaces', 'nodes', 'pods', 'services'], read),
+  // Pods that started just before their Subnet, NetworkAttachment or fixed address.
+  core(['pods/eviction'], ['create']),
   // The condition NetworkUnavailable of a node whose agent is away, and the label of BGP speakers.
   core(['nodes/status'], ['patch']),
   // The addresses that LoadBalancerIPPools give.

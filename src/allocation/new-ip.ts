@@ -1,6 +1,6 @@
 /** The IP objects that allocation creates for pods and Gateways, and what it writes into existing ones. */
 import { createHash } from 'node:crypto';
-import { apiVersion, inUseFinalizer, labels, systemNamespace } from '../api/index.ts';
+import { apiVersion, inUseFinalizer, labels, overflowAnnotation, systemNamespace } from '../api/index.ts';
 import type { KubeObject } from '../kube/index.ts';
 import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { hasNoRanges } from '../model/addressing/unmanaged.ts';
@@ -59,7 +59,11 @@ export function newIP(
   name: string,
   pod: Inputs['Pod'],
   { network, addresses, mac }: Place,
-  { interface: networkInterface = mainInterface, attachment }: InterfaceNeed = {},
+  {
+    interface: networkInterface = mainInterface,
+    attachment,
+    subnets: [preferred = network.name] = [],
+  }: InterfaceNeed = {},
 ): KubeObject {
   const { namespace, uid } = pod.meta;
   const keeper = addresses.length > 0 || mac !== undefined ? keptFor(world, pod, network.name) : undefined;
@@ -84,6 +88,7 @@ export function newIP(
     name,
     namespace,
     labels: { [labels.managedBy]: 'controller' },
+    ...(preferred !== network.name && { annotations: { [overflowAnnotation]: preferred } }),
     finalizers: [inUseFinalizer],
     ownerReferences: [keeper ? ownerReferenceOf(keeper) : { apiVersion: 'v1', kind: 'Pod', name: pod.meta.name, uid }],
   };

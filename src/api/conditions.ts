@@ -20,7 +20,10 @@ export interface Verdict {
 }
 
 /** The conditions of a resource. `Ready` counts only when the other three are True. */
-export type Verdicts = Readonly<Record<ConditionType, Verdict>>;
+export type Verdicts = Readonly<Record<ConditionType, Verdict>> & {
+  /** A further condition that is present only while older pods run in another Vpc than the one that selects them. It does not affect `Ready`. */
+  readonly PodsElsewhere?: Verdict;
+};
 
 /** What conditions depend on besides the verdicts. */
 export interface ConditionContext {
@@ -45,6 +48,7 @@ export function buildConditions(verdicts: Verdicts, context: ConditionContext): 
   const cause = [verdicts.Accepted, verdicts.ResolvedRefs, verdicts.Programmed].find(({ status }) => status !== 'True');
   const ready = cause ?? verdicts.Ready;
   const built = conditionTypes.map((type) => condition(type, type === 'Ready' ? ready : verdicts[type], context));
+  if (verdicts.PodsElsewhere) built.push(condition('PodsElsewhere', verdicts.PodsElsewhere, context));
   if (ready.status === 'True') return built;
   const extra = isEndedByPerson(ready.reason) ? 'Stalled' : 'Reconciling';
   return [...built, condition(extra, { ...ready, status: 'True' }, context)];
@@ -101,6 +105,6 @@ function condition(type: string, verdict: Verdict, { generation, previous, now }
 }
 
 /** RFC 3339 in whole seconds, as metav1 `Time` is stored. */
-function timestamp(time: Date): string {
+export function timestamp(time: Date): string {
   return `${time.toISOString().slice(0, 19)}Z`;
 }

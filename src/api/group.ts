@@ -77,5 +77,11 @@ export const backupAnnotation = `${group}/backup`;
 /** The label by which a namespace gets its VpcClass. */
 export const classLabel = `${group}/vpc-class`;
 
+/** The label with which a namespace keeps its pods out of the default Subnet. Its value is `never` or `allowed`. */
+export const defaultSubnetLabel = `${group}/default-subnet`;
+
+/** The annotation of a pod's IP that names the preferred Subnet, if that Subnet could not give the pod an address. */
+export const overflowAnnotation = `${group}/overflow-from`;
+
 /** `reason` of a Node's condition NetworkUnavailable while its agent is lost. It is stored in clusters: never change it. */
 export const agentAwayReason = 'SubnetesAgentAway';

@@ -714,9 +714,30 @@ export const reasonEntries = [
     reason: 'PodsElsewhere',
     type: 'Ready',
     status: 'True',
-    kinds: ['VpcClaim'],
-    meaning: 'The network works, and older pods of the namespace run outside of it.',
+    kinds: ['Subnet', 'VpcClaim'],
+    meaning:
+      'The network works, and older pods that it selects run in another Vpc. The separate condition PodsElsewhere names these pods.',
     cure: 'Recreate the pods that the message names.',
+  },
+  {
+    reason: 'ReplacingPods',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['Subnet', 'VpcClaim', 'IP', 'NetworkAttachment'],
+    endedBy: 'time',
+    meaning:
+      'Pods started just before this object, and lack the address or interface that it gives. Subnetes is evicting them. The object works for all other pods.',
+    cure: 'Wait. If a PodDisruptionBudget never allows the eviction, delete the pods that the message names.',
+  },
+  {
+    reason: 'PodsMisplaced',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['Subnet', 'VpcClaim'],
+    endedBy: 'person',
+    meaning:
+      'Pods started just before this object and run in another Vpc, and Subnetes does not evict them. The network works for all other pods.',
+    cure: 'Recreate the pods that the message names. The label subnetes.io/default-subnet: never on their namespace prevents a repetition.',
   },
   {
     reason: 'PortUp',

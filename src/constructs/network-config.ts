@@ -54,6 +54,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
+   * What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies.
+   */
+  readonly misplacedPods?: 'Evict' | 'Report';
+  /**
    * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';

@@ -2,8 +2,10 @@
  * JSON Schema → CustomResourceDefinition: the structural schema that the API server enforces.
  * The differences between the two dialects live here and nowhere else.
  */
+
 import { group, version } from '../api/group.ts';
 import type { CelRule, Json, JsonSchema, KindSchema } from './json-schema.ts';
+import { servedColumn } from './list-columns.ts';
 
 /** A manifest of kind CustomResourceDefinition (apiextensions.k8s.io/v1). */
 export type CustomResourceDefinition = Readonly<Record<string, Json>> & {
@@ -39,7 +41,7 @@ export function customResourceDefinition(kind: KindSchema): CustomResourceDefini
           name: version,
           served: true,
           storage: true,
-          additionalPrinterColumns: settings.columns.map((column) => ({ ...column })),
+          additionalPrinterColumns: settings.columns.map((column) => ({ ...servedColumn(kind, column) })),
           ...(settings.selectableFields
             ? { selectableFields: settings.selectableFields.map((jsonPath) => ({ jsonPath })) }
             : {}),

@@ -1,8 +1,10 @@
 /**
  * The registry of kinds: what the API server calls them, and their defaults, as a TypeScript module without dependencies.
  */
+
 import { group, version } from '../api/group.ts';
 import type { Json, JsonSchema, KindSchema } from './json-schema.ts';
+import { listOfColumn } from './list-columns.ts';
 
 /** The text of src/api/generated/kinds.ts. */
 export function kindRegistry(kinds: readonly KindSchema[]): string {
@@ -22,6 +24,10 @@ export function kindRegistry(kinds: readonly KindSchema[]): string {
   const fields = kinds.map(
     ({ kind, spec }) => `  ${kind}: ${JSON.stringify([...new Set(fieldNames(spec))].sort().join(' '))},`,
   );
+  const lists = kinds.flatMap((each) => {
+    const places = each.settings.columns.map((column) => listOfColumn(each, column)).filter((place) => place);
+    return places.length === 0 ? [] : [`  ${each.kind}: ${JSON.stringify(places)},`];
+  });
   const silent = kinds.filter(({ settings }) => settings.initialConditions?.length === 0);
   return `import type { DefaultsTree } from '../defaults.ts';
 import type { KindDescriptor } from '../resource.ts';
@@ -39,6 +45,11 @@ ${entries.join('\n')}
 
 /** Kinds that only tell the controller what an agent knows. They have no conditions, so they can't be Ready. */
 export const withoutConditions: readonly string[] = [${silent.map(({ kind }) => `'${kind}'`).join(', ')}];
+
+/** The lists that the printer columns of each kind show. */
+export const listColumns: { readonly [K in KindName]?: readonly (readonly ['spec' | 'status', string])[] } = {
+${lists.join('\n')}
+};
 
 /** The defaults of each kind's spec, as the schema states them. */
 export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {

@@ -4,6 +4,7 @@
  */
 
 import { Backoff } from '../backoff.ts';
+import { pods } from './built-in.ts';
 import type { KubeConnection } from './connection.ts';
 import { otherVersion } from './discovery.ts';
 import { errorFromStatus, KubeError, type Status } from './errors.ts';
@@ -21,6 +22,7 @@ import {
   type ResourceType,
   resourcePath,
 } from './resource.ts';
+import { retryDelayMs } from './retries.ts';
 import { Transport } from './transport.ts';
 
 /** One finished attempt of a call, for metrics. */
@@ -119,9 +121,6 @@ export interface WatchEvent<T extends KubeObject> {
 }
 
 const DEFAULT_DEADLINE_MS = 30_000;
-
-/** Attempts of a read before its last error is given to the caller. */
-const READ_ATTEMPTS = 6;
 
 /** Milliseconds for which the server may still execute a write whose answer was lost (kube-apiserver's --request-timeout). */
 const EXECUTION_MS = 60_000;
@@ -253,6 +252,22 @@ export class KubeClient {
       gracePeriodSeconds: options.gracePeriodSeconds,
     });
     await this.#call('delete', type, { method: 'DELETE', path, body }, options);
+  }
+
+  /** Deletes one life of a pod, if its PodDisruptionBudgets allow that. @throws KubeError, with a cause `DisruptionBudget` if they do not */
+  async evict({ namespace, name, uid }: ObjectRef & { readonly uid: string }): Promise<void> {
+    const body = JSON.stringify({
+      apiVersion: 'policy/v1',
+      kind: 'Eviction',
+      metadata: { namespace, name },
+      deleteOptions: { preconditions: { uid } },
+    });
+    await this.#call(
+      'create',
+      pods,
+      { method: 'POST', path: resourcePath(pods, { namespace, name }, 'eviction'), body },
+      {},
+    );
   }
 
   /**
@@ -401,28 +416,6 @@ export class KubeClient {
   #observe(call: CallObservation): void {
     this.#options.observe?.(call);
   }
-}
-
-/**
- * Whether and when the call may be tried again. A read: after any temporary error. A write: only if it surely was not
- * executed, that is refused with 401 or 429, or never sent.
- */
-function retryDelayMs(
-  error: unknown,
-  write: boolean,
-  attempt: number,
-  renewedToken: boolean,
-  backoff: Backoff,
-): number | undefined {
-  if (!(error instanceof KubeError)) return undefined;
-  if (error.status === 401) return renewedToken ? undefined : 0;
-  const passing =
-    error.status === 429 ||
-    error.reason === 'Unreachable' ||
-    (!write && (error.status >= 500 || error.reason === 'ConnectionLost' || error.reason === 'BadResponse'));
-  if (!passing || (!write && attempt >= READ_ATTEMPTS && error.reason !== 'Unreachable')) return undefined;
-  const own = backoff.next();
-  return error.retryAfterSeconds === undefined ? own : Math.max(error.retryAfterSeconds * 1000, own);
 }
 
 function readBody(what: string, response: HttpResponse): unknown {

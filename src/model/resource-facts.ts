@@ -15,6 +15,8 @@ export interface ResourceFacts<Spec> {
   /** The generation that was accepted. A later one has yet to be checked. */
   readonly acceptedGeneration?: number;
   readonly programmed: boolean;
+  /** When the controller saw the last edit of the spec, for the kinds whose status records it. RFC 3339. */
+  readonly editedAt?: string;
   /** Of a part of a VpcClaim: the claim's key and namespace, and the part's condition Ready if that is about its present spec. */
   readonly part?: {
     readonly claim: string;
@@ -47,8 +49,13 @@ export function resourceFacts<Spec>(
     accepted: accepted !== undefined,
     ...(accepted?.observedGeneration === undefined ? {} : { acceptedGeneration: accepted.observedGeneration }),
     programmed: find('Programmed') !== undefined,
+    ...editFacts(resource.status),
     ...partFacts(resource.metadata, resource.status?.conditions as readonly Condition[] | undefined),
   };
+}
+
+function editFacts(status: object | undefined): Pick<ResourceFacts<unknown>, 'editedAt'> {
+  return status && 'editedAt' in status && typeof status.editedAt === 'string' ? { editedAt: status.editedAt } : {};
 }
 
 function partFacts(

@@ -4,6 +4,7 @@ import { findCondition } from '../api/conditions.ts';
 import type {
   VpcClaim,
   VpcClaimGrant,
+  VpcClaimPeer,
   VpcClaimSpec,
   VpcClaimSubnet,
   VpcClass,
@@ -25,6 +26,8 @@ export type PartKind = (typeof partKinds)[number];
 /** A VpcClaim, with what it holds. Only the controller can write that. */
 export interface VpcClaimFacts extends ResourceFacts<VpcClaimSpec>, BackupFacts {
   readonly granted: VpcClaimGrant | undefined;
+  /** The peers with their uids, as the status has them. `kubectl replace` drops `spec.allocated`, and keeps the status. */
+  readonly consented?: readonly VpcClaimPeer[] | undefined;
   /** Whether only the leader knows the grant. The next status stores it. */
   readonly isGrantUnwritten?: true;
   /** The reason and message of its condition Accepted, if that is False. */
@@ -44,6 +47,7 @@ export function vpcClaimFacts(claim: VpcClaim): VpcClaimFacts {
     ...resourceFacts(claim, claim.spec ?? {}),
     ...backupFacts(claim.metadata),
     granted: claim.status?.granted,
+    consented: claim.status?.peers,
     refusal,
   };
 }

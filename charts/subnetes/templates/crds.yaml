@@ -44,7 +44,7 @@ spec:
           priority: 1
         - name: Services
           type: string
-          jsonPath: .status.clusterServices
+          jsonPath: .status.printed.clusterServices
           priority: 1
         - name: Version
           type: string
@@ -424,7 +424,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -468,6 +468,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 router:
                   type: string
                   description: The name of the OVN logical router.
@@ -724,7 +731,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -916,7 +923,7 @@ spec:
           jsonPath: .spec.server
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
         - name: Link
           type: string
           jsonPath: .status.link
@@ -1083,7 +1090,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1127,6 +1134,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: array
                   description: The border nodes of this cluster.
@@ -1669,7 +1683,7 @@ spec:
           jsonPath: .spec.vpc
         - name: CIDR
           type: string
-          jsonPath: .spec.cidrs
+          jsonPath: .status.printed.cidrs
         - name: V4 Used
           type: string
           jsonPath: .status.ipv4.used
@@ -2694,7 +2708,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -2738,6 +2752,17 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 vni:
                   type: integer
                   description: The VNI of spec.evpn, while it is in effect.
@@ -3575,7 +3600,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -3699,7 +3724,7 @@ spec:
           jsonPath: .status.ranges
         - name: Leaves As
           type: string
-          jsonPath: .status.addresses[0]
+          jsonPath: .status.printed.addresses
         - name: Ready
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].status
@@ -4104,7 +4129,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -4148,6 +4173,48 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                peers:
+                  type: array
+                  description: The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: Another VpcClaim.
+                    properties:
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      uid:
+                        type: string
+                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        maxLength: 160
+                    required:
+                      - namespace
+                      - name
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
                 class:
                   type: string
                   description: The VpcClass.
@@ -4703,7 +4770,7 @@ spec:
           priority: 1
         - name: Translated To
           type: string
-          jsonPath: .status.translatedTo
+          jsonPath: .status.printed.translatedTo
           priority: 1
         - name: Message
           type: string
@@ -5091,7 +5158,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5135,6 +5202,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 ipv4:
                   type: string
                   description: The IPv4 address.
@@ -5357,7 +5431,7 @@ spec:
           jsonPath: .spec.vpc
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Active
           type: string
           jsonPath: .status.activeNode
@@ -5653,7 +5727,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5697,6 +5771,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 addresses:
                   type: array
                   description: Its addresses, the router's first.
@@ -5808,10 +5889,10 @@ spec:
       additionalPrinterColumns:
         - name: Gateways
           type: string
-          jsonPath: .spec.gateways
+          jsonPath: .status.printed.gateways
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Pods
           type: integer
           jsonPath: .status.pods.selected
@@ -6062,7 +6143,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6106,6 +6187,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 vpc:
                   type: string
                   description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
@@ -6446,7 +6534,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6490,6 +6578,10 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 pods:
                   type: object
                   description: How many pods podSelector selects.
@@ -6864,7 +6956,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6985,7 +7077,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Interfaces
           type: string
-          jsonPath: .spec.interfaces
+          jsonPath: .status.printed.interfaces
           priority: 1
         - name: Message
           type: string
@@ -7373,7 +7465,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7417,6 +7509,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 members:
                   type: integer
                   description: The number of interfaces in the group.
@@ -7498,7 +7597,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
           priority: 1
         - name: Message
           type: string
@@ -7697,7 +7796,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7741,6 +7840,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 startedAt:
                   type: string
                   description: When it began.
@@ -8094,7 +8200,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8414,7 +8520,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8569,7 +8675,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Prefixes
           type: string
-          jsonPath: .status.prefixes
+          jsonPath: .status.printed.prefixes
           priority: 1
         - name: Message
           type: string
@@ -8879,7 +8985,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8923,6 +9029,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: integer
                   description: How many nodes are selected.
@@ -9278,7 +9391,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -9618,7 +9731,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10308,7 +10421,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10453,7 +10566,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10580,7 +10693,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10998,6 +11111,12 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies."
+                  enum:
+                    - Evict
+                    - Report
                 narrowWatches:
                   type: string
                   description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
@@ -11282,7 +11401,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -11514,6 +11633,16 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
+                  enum:
+                    - Evict
+                    - Report
+                misplacedPodsSince:
+                  type: string
+                  description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+                  format: date-time
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.
@@ -11776,7 +11905,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63

@@ -39,7 +39,7 @@ spec:
           priority: 1
         - name: Services
           type: string
-          jsonPath: .status.clusterServices
+          jsonPath: .status.printed.clusterServices
           priority: 1
         - name: Version
           type: string
@@ -419,7 +419,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -463,6 +463,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 router:
                   type: string
                   description: The name of the OVN logical router.
@@ -716,7 +723,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -905,7 +912,7 @@ spec:
           jsonPath: .spec.server
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
         - name: Link
           type: string
           jsonPath: .status.link
@@ -1072,7 +1079,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1116,6 +1123,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: array
                   description: The border nodes of this cluster.
@@ -1655,7 +1669,7 @@ spec:
           jsonPath: .spec.vpc
         - name: CIDR
           type: string
-          jsonPath: .spec.cidrs
+          jsonPath: .status.printed.cidrs
         - name: V4 Used
           type: string
           jsonPath: .status.ipv4.used
@@ -2680,7 +2694,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -2724,6 +2738,17 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 vni:
                   type: integer
                   description: The VNI of spec.evpn, while it is in effect.
@@ -3558,7 +3583,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -3679,7 +3704,7 @@ spec:
           jsonPath: .status.ranges
         - name: Leaves As
           type: string
-          jsonPath: .status.addresses[0]
+          jsonPath: .status.printed.addresses
         - name: Ready
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].status
@@ -4084,7 +4109,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -4128,6 +4153,48 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
+                peers:
+                  type: array
+                  description: The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: Another VpcClaim.
+                    properties:
+                      namespace:
+                        type: string
+                        description: Its namespace.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: Its name.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      uid:
+                        type: string
+                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        maxLength: 160
+                    required:
+                      - namespace
+                      - name
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
                 class:
                   type: string
                   description: The VpcClass.
@@ -4680,7 +4747,7 @@ spec:
           priority: 1
         - name: Translated To
           type: string
-          jsonPath: .status.translatedTo
+          jsonPath: .status.printed.translatedTo
           priority: 1
         - name: Message
           type: string
@@ -5068,7 +5135,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5112,6 +5179,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 ipv4:
                   type: string
                   description: The IPv4 address.
@@ -5331,7 +5405,7 @@ spec:
           jsonPath: .spec.vpc
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Active
           type: string
           jsonPath: .status.activeNode
@@ -5627,7 +5701,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5671,6 +5745,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 addresses:
                   type: array
                   description: Its addresses, the router's first.
@@ -5779,10 +5860,10 @@ spec:
       additionalPrinterColumns:
         - name: Gateways
           type: string
-          jsonPath: .spec.gateways
+          jsonPath: .status.printed.gateways
         - name: Addresses
           type: string
-          jsonPath: .status.addresses
+          jsonPath: .status.printed.addresses
         - name: Pods
           type: integer
           jsonPath: .status.pods.selected
@@ -6033,7 +6114,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6077,6 +6158,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 vpc:
                   type: string
                   description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
@@ -6414,7 +6502,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6458,6 +6546,10 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                editedAt:
+                  type: string
+                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  format: date-time
                 pods:
                   type: object
                   description: How many pods podSelector selects.
@@ -6829,7 +6921,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6947,7 +7039,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Interfaces
           type: string
-          jsonPath: .spec.interfaces
+          jsonPath: .status.printed.interfaces
           priority: 1
         - name: Message
           type: string
@@ -7335,7 +7427,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7379,6 +7471,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 members:
                   type: integer
                   description: The number of interfaces in the group.
@@ -7457,7 +7556,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Nodes
           type: string
-          jsonPath: .status.nodes
+          jsonPath: .status.printed.nodes
           priority: 1
         - name: Message
           type: string
@@ -7656,7 +7755,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7700,6 +7799,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 startedAt:
                   type: string
                   description: When it began.
@@ -8050,7 +8156,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8367,7 +8473,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8519,7 +8625,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
         - name: Prefixes
           type: string
-          jsonPath: .status.prefixes
+          jsonPath: .status.printed.prefixes
           priority: 1
         - name: Message
           type: string
@@ -8829,7 +8935,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8873,6 +8979,13 @@ spec:
                   description: The metadata.generation that the status speaks of; -1 before the first report.
                   format: int64
                   minimum: -1
+                printed:
+                  type: object
+                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  maxProperties: 4
+                  additionalProperties:
+                    type: string
+                    maxLength: 4096
                 nodes:
                   type: integer
                   description: How many nodes are selected.
@@ -9225,7 +9338,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -9562,7 +9675,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10249,7 +10362,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10391,7 +10504,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10515,7 +10628,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10930,6 +11043,12 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies."
+                  enum:
+                    - Evict
+                    - Report
                 narrowWatches:
                   type: string
                   description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
@@ -11214,7 +11333,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -11446,6 +11565,16 @@ spec:
                   enum:
                     - Strict
                     - Legacy
+                misplacedPods:
+                  type: string
+                  description: "What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
+                  enum:
+                    - Evict
+                    - Report
+                misplacedPodsSince:
+                  type: string
+                  description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+                  format: date-time
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default, which it does once.
@@ -11705,7 +11834,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63

@@ -246,6 +246,23 @@ export const kinds: { readonly [K in KindName]: KindDescriptor<K> } = {
 /** Kinds that only tell the controller what an agent knows. They have no conditions, so they can't be Ready. */
 export const withoutConditions: readonly string[] = ['NodeNames', 'NodeKey', 'NodeFlows'];
 
+/** The lists that the printer columns of each kind show. */
+export const listColumns: { readonly [K in KindName]?: readonly (readonly ['spec' | 'status', string])[] } = {
+  Vpc: [['status', 'clusterServices']],
+  RemoteCluster: [['status', 'nodes']],
+  Subnet: [['spec', 'cidrs']],
+  VpcClaim: [['status', 'addresses']],
+  IP: [['status', 'translatedTo']],
+  Gateway: [['status', 'addresses']],
+  Egress: [
+    ['spec', 'gateways'],
+    ['status', 'addresses'],
+  ],
+  SecurityGroup: [['spec', 'interfaces']],
+  MirrorSession: [['status', 'nodes']],
+  BGPPeer: [['status', 'prefixes']],
+};
+
 /** The defaults of each kind's spec, as the schema states them. */
 export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
   Vpc: { value: {}, fields: { nodeAttachment: { fields: { interface: { value: 'ovn0' } } } } },
@@ -393,7 +410,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds newestReader',
   NetworkConfig:
-    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs policyEnforcement port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
+    'address agent bfd cidrs clearTraffic clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring misplacedPods mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs policyEnforcement port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

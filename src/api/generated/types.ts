@@ -154,6 +154,12 @@ export interface VpcStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
    * The name of the OVN logical router.
    */
   readonly router?: string;
@@ -200,7 +206,7 @@ export interface VpcStatus {
  */
 export interface Condition {
   /**
-   * The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling or Stalled.
+   * The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere.
    */
   readonly type: string;
   /**
@@ -433,6 +439,12 @@ export interface RemoteClusterStatus {
    * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
+  /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
   /**
    * The border nodes of this cluster.
    */
@@ -934,6 +946,16 @@ export interface SubnetStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
+   * When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+   */
+  readonly editedAt?: string;
+  /**
    * The VNI of spec.evpn, while it is in effect.
    */
   readonly vni?: number;
@@ -1428,6 +1450,16 @@ export interface VpcClaimStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
+   * The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+   */
+  readonly peers?: readonly VpcClaimPeer[];
+  /**
    * The VpcClass.
    */
   readonly class?: string;
@@ -1672,6 +1704,12 @@ export interface IPStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
    * The IPv4 address.
    */
   readonly ipv4?: string;
@@ -1830,6 +1868,12 @@ export interface GatewayStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
    * Its addresses, the router's first.
    */
   readonly addresses?: readonly string[];
@@ -1920,6 +1964,12 @@ export interface EgressStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
    * The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
    */
   readonly vpc?: string;
@@ -2001,6 +2051,10 @@ export interface NetworkAttachmentStatus {
    * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
+  /**
+   * When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+   */
+  readonly editedAt?: string;
   /**
    * How many pods podSelector selects.
    */
@@ -2246,6 +2300,12 @@ export interface SecurityGroupStatus {
    */
   readonly observedGeneration?: number;
   /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
+  /**
    * The number of interfaces in the group.
    */
   readonly members?: number;
@@ -2355,6 +2415,12 @@ export interface MirrorSessionStatus {
    * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
+  /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
   /**
    * When it began.
    */
@@ -2685,6 +2751,12 @@ export interface BGPPeerStatus {
    * The metadata.generation that the status speaks of; -1 before the first report.
    */
   readonly observedGeneration?: number;
+  /**
+   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   */
+  readonly printed?: {
+    readonly [k: string]: string;
+  };
   /**
    * How many nodes are selected.
    */
@@ -3616,6 +3688,10 @@ export interface NetworkConfigSpec {
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
+   * What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies.
+   */
+  readonly misplacedPods?: 'Evict' | 'Report';
+  /**
    * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
@@ -3801,6 +3877,14 @@ export interface NetworkConfigStatus {
    * What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
+  /**
+   * What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade.
+   */
+  readonly misplacedPods?: 'Evict' | 'Report';
+  /**
+   * When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+   */
+  readonly misplacedPodsSince?: string;
   /**
    * Whether the controller has created the Vpc and the Subnet named default, which it does once.
    */

@@ -34161,6 +34161,7 @@ const schema32 = {
         serviceCidrs: { type: 'array', minItems: 1, maxItems: 16, items: { type: 'string', maxLength: 64 } },
         quarantineSeconds: { type: 'integer', minimum: 0, maximum: 86400 },
         policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
+        misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
         clusterServices: {
@@ -35642,12 +35643,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.narrowWatches !== undefined) {
-          const data31 = data3.narrowWatches;
+        if (data3.misplacedPods !== undefined) {
+          const data31 = data3.misplacedPods;
           if (typeof data31 !== 'string') {
             const err82 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -35659,12 +35660,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data31 === 'Enabled' || data31 === 'Disabled')) {
+          if (!(data31 === 'Evict' || data31 === 'Report')) {
             const err83 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -35675,15 +35676,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data32 = data3.connectionsPerPod;
-          if (!(typeof data32 == 'number' && !(data32 % 1) && !isNaN(data32) && isFinite(data32))) {
+        if (data3.narrowWatches !== undefined) {
+          const data32 = data3.narrowWatches;
+          if (typeof data32 !== 'string') {
             const err84 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err84];
@@ -35692,49 +35693,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data32 == 'number' && isFinite(data32)) {
-            if (data32 > 100000000 || isNaN(data32)) {
-              const err85 = {
+          if (!(data32 === 'Enabled' || data32 === 'Disabled')) {
+            const err85 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err85];
+            } else {
+              vErrors.push(err85);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data33 = data3.connectionsPerPod;
+          if (!(typeof data33 == 'number' && !(data33 % 1) && !isNaN(data33) && isFinite(data33))) {
+            const err86 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err86];
+            } else {
+              vErrors.push(err86);
+            }
+            errors++;
+          }
+          if (typeof data33 == 'number' && isFinite(data33)) {
+            if (data33 > 100000000 || isNaN(data33)) {
+              const err87 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 100000000 },
                 message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err85];
-              } else {
-                vErrors.push(err85);
-              }
-              errors++;
-            }
-            if (data32 < 0 || isNaN(data32)) {
-              const err86 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err86];
-              } else {
-                vErrors.push(err86);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data33 = data3.clusterServices;
-          if (Array.isArray(data33)) {
-            if (data33.length > 16) {
-              const err87 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err87];
@@ -35743,12 +35742,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data33.length;
+            if (data33 < 0 || isNaN(data33)) {
+              const err88 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err88];
+              } else {
+                vErrors.push(err88);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data34 = data3.clusterServices;
+          if (Array.isArray(data34)) {
+            if (data34.length > 16) {
+              const err89 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err89];
+              } else {
+                vErrors.push(err89);
+              }
+              errors++;
+            }
+            const len6 = data34.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data34 = data33[i6];
-              if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
-                if (data34.namespace === undefined) {
-                  const err88 = {
+              const data35 = data34[i6];
+              if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
+                if (data35.namespace === undefined) {
+                  const err90 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -35756,14 +35790,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err88];
+                    vErrors = [err90];
                   } else {
-                    vErrors.push(err88);
+                    vErrors.push(err90);
                   }
                   errors++;
                 }
-                if (data34.name === undefined) {
-                  const err89 = {
+                if (data35.name === undefined) {
+                  const err91 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -35771,54 +35805,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err89];
+                    vErrors = [err91];
                   } else {
-                    vErrors.push(err89);
+                    vErrors.push(err91);
                   }
                   errors++;
                 }
-                for (const key4 in data34) {
+                for (const key4 in data35) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err90 = {
+                    const err92 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err90];
-                    } else {
-                      vErrors.push(err90);
-                    }
-                    errors++;
-                  }
-                }
-                if (data34.namespace !== undefined) {
-                  const data35 = data34.namespace;
-                  if (typeof data35 === 'string') {
-                    if (data35.length > 63) {
-                      const err91 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err91];
-                      } else {
-                        vErrors.push(err91);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err92 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err92];
@@ -35828,13 +35828,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data34.name !== undefined) {
-                  const data36 = data34.name;
+                if (data35.namespace !== undefined) {
+                  const data36 = data35.namespace;
                   if (typeof data36 === 'string') {
                     if (data36.length > 63) {
                       const err93 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -35848,8 +35848,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err94 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -35862,8 +35862,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data35.name !== undefined) {
+                  const data37 = data35.name;
+                  if (typeof data37 === 'string') {
+                    if (data37.length > 63) {
+                      const err95 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err95];
+                      } else {
+                        vErrors.push(err95);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err96 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err96];
+                    } else {
+                      vErrors.push(err96);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err95 = {
+                const err97 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -35871,15 +35905,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err95];
+                  vErrors = [err97];
                 } else {
-                  vErrors.push(err95);
+                  vErrors.push(err97);
                 }
                 errors++;
               }
             }
           } else {
-            const err96 = {
+            const err98 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -35887,18 +35921,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err96];
+              vErrors = [err98];
             } else {
-              vErrors.push(err96);
+              vErrors.push(err98);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data37 = data3.dns;
-          if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
-            if (data37.service === undefined) {
-              const err97 = {
+          const data38 = data3.dns;
+          if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+            if (data38.service === undefined) {
+              const err99 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -35906,14 +35940,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err97];
+                vErrors = [err99];
               } else {
-                vErrors.push(err97);
+                vErrors.push(err99);
               }
               errors++;
             }
-            if (data37.retentionSeconds === undefined) {
-              const err98 = {
+            if (data38.retentionSeconds === undefined) {
+              const err100 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -35921,15 +35955,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err98];
+                vErrors = [err100];
               } else {
-                vErrors.push(err98);
+                vErrors.push(err100);
               }
               errors++;
             }
-            for (const key5 in data37) {
+            for (const key5 in data38) {
               if (!(key5 === 'service' || key5 === 'retentionSeconds')) {
-                const err99 = {
+                const err101 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -35937,18 +35971,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err99];
+                  vErrors = [err101];
                 } else {
-                  vErrors.push(err99);
+                  vErrors.push(err101);
                 }
                 errors++;
               }
             }
-            if (data37.service !== undefined) {
-              const data38 = data37.service;
-              if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
-                if (data38.namespace === undefined) {
-                  const err100 = {
+            if (data38.service !== undefined) {
+              const data39 = data38.service;
+              if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
+                if (data39.namespace === undefined) {
+                  const err102 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -35956,14 +35990,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err100];
+                    vErrors = [err102];
                   } else {
-                    vErrors.push(err100);
+                    vErrors.push(err102);
                   }
                   errors++;
                 }
-                if (data38.name === undefined) {
-                  const err101 = {
+                if (data39.name === undefined) {
+                  const err103 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -35971,55 +36005,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err101];
+                    vErrors = [err103];
                   } else {
-                    vErrors.push(err101);
+                    vErrors.push(err103);
                   }
                   errors++;
                 }
-                for (const key6 in data38) {
+                for (const key6 in data39) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err102 = {
+                    const err104 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err102];
-                    } else {
-                      vErrors.push(err102);
-                    }
-                    errors++;
-                  }
-                }
-                if (data38.namespace !== undefined) {
-                  const data39 = data38.namespace;
-                  if (typeof data39 === 'string') {
-                    if (data39.length > 63) {
-                      const err103 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err103];
-                      } else {
-                        vErrors.push(err103);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err104 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err104];
@@ -36029,13 +36028,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data38.name !== undefined) {
-                  const data40 = data38.name;
+                if (data39.namespace !== undefined) {
+                  const data40 = data39.namespace;
                   if (typeof data40 === 'string') {
                     if (data40.length > 63) {
                       const err105 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -36049,8 +36049,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err106 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -36063,8 +36063,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data39.name !== undefined) {
+                  const data41 = data39.name;
+                  if (typeof data41 === 'string') {
+                    if (data41.length > 63) {
+                      const err107 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err107];
+                      } else {
+                        vErrors.push(err107);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err108 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err108];
+                    } else {
+                      vErrors.push(err108);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err107 = {
+                const err109 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
@@ -36072,17 +36106,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err107];
+                  vErrors = [err109];
                 } else {
-                  vErrors.push(err107);
+                  vErrors.push(err109);
                 }
                 errors++;
               }
             }
-            if (data37.retentionSeconds !== undefined) {
-              const data41 = data37.retentionSeconds;
-              if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
-                const err108 = {
+            if (data38.retentionSeconds !== undefined) {
+              const data42 = data38.retentionSeconds;
+              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
+                const err110 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -36090,15 +36124,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err108];
+                  vErrors = [err110];
                 } else {
-                  vErrors.push(err108);
+                  vErrors.push(err110);
                 }
                 errors++;
               }
-              if (typeof data41 == 'number' && isFinite(data41)) {
-                if (data41 > 604800 || isNaN(data41)) {
-                  const err109 = {
+              if (typeof data42 == 'number' && isFinite(data42)) {
+                if (data42 > 604800 || isNaN(data42)) {
+                  const err111 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -36106,14 +36140,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err109];
+                    vErrors = [err111];
                   } else {
-                    vErrors.push(err109);
+                    vErrors.push(err111);
                   }
                   errors++;
                 }
-                if (data41 < 60 || isNaN(data41)) {
-                  const err110 = {
+                if (data42 < 60 || isNaN(data42)) {
+                  const err112 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -36121,16 +36155,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err110];
+                    vErrors = [err112];
                   } else {
-                    vErrors.push(err110);
+                    vErrors.push(err112);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err111 = {
+            const err113 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -36138,17 +36172,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err111];
+              vErrors = [err113];
             } else {
-              vErrors.push(err111);
+              vErrors.push(err113);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data42 = data3.flowHistoryMinutes;
-          if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
-            const err112 = {
+          const data43 = data3.flowHistoryMinutes;
+          if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
+            const err114 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -36156,55 +36190,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err112];
+              vErrors = [err114];
             } else {
-              vErrors.push(err112);
+              vErrors.push(err114);
             }
             errors++;
           }
-          if (typeof data42 == 'number' && isFinite(data42)) {
-            if (data42 > 60 || isNaN(data42)) {
-              const err113 = {
+          if (typeof data43 == 'number' && isFinite(data43)) {
+            if (data43 > 60 || isNaN(data43)) {
+              const err115 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err113];
-              } else {
-                vErrors.push(err113);
-              }
-              errors++;
-            }
-            if (data42 < 1 || isNaN(data42)) {
-              const err114 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err114];
-              } else {
-                vErrors.push(err114);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data43 = data3.bfd;
-          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-            if (data43.minRxMilliseconds === undefined) {
-              const err115 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err115];
@@ -36213,13 +36212,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data43.minTxMilliseconds === undefined) {
+            if (data43 < 1 || isNaN(data43)) {
               const err116 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err116];
@@ -36228,13 +36227,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data43.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data44 = data3.bfd;
+          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+            if (data44.minRxMilliseconds === undefined) {
               const err117 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err117];
@@ -36243,9 +36247,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data43) {
+            if (data44.minTxMilliseconds === undefined) {
+              const err118 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err118];
+              } else {
+                vErrors.push(err118);
+              }
+              errors++;
+            }
+            if (data44.multiplier === undefined) {
+              const err119 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err119];
+              } else {
+                vErrors.push(err119);
+              }
+              errors++;
+            }
+            for (const key7 in data44) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err118 = {
+                const err120 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -36253,17 +36287,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err118];
+                  vErrors = [err120];
                 } else {
-                  vErrors.push(err118);
+                  vErrors.push(err120);
                 }
                 errors++;
               }
             }
-            if (data43.minRxMilliseconds !== undefined) {
-              const data44 = data43.minRxMilliseconds;
-              if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
-                const err119 = {
+            if (data44.minRxMilliseconds !== undefined) {
+              const data45 = data44.minRxMilliseconds;
+              if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
+                const err121 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -36271,15 +36305,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err119];
+                  vErrors = [err121];
                 } else {
-                  vErrors.push(err119);
+                  vErrors.push(err121);
                 }
                 errors++;
               }
-              if (typeof data44 == 'number' && isFinite(data44)) {
-                if (data44 > 60000 || isNaN(data44)) {
-                  const err120 = {
+              if (typeof data45 == 'number' && isFinite(data45)) {
+                if (data45 > 60000 || isNaN(data45)) {
+                  const err122 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -36287,54 +36321,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err120];
+                    vErrors = [err122];
                   } else {
-                    vErrors.push(err120);
+                    vErrors.push(err122);
                   }
                   errors++;
                 }
-                if (data44 < 100 || isNaN(data44)) {
-                  const err121 = {
+                if (data45 < 100 || isNaN(data45)) {
+                  const err123 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err121];
-                  } else {
-                    vErrors.push(err121);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data43.minTxMilliseconds !== undefined) {
-              const data45 = data43.minTxMilliseconds;
-              if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
-                const err122 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err122];
-                } else {
-                  vErrors.push(err122);
-                }
-                errors++;
-              }
-              if (typeof data45 == 'number' && isFinite(data45)) {
-                if (data45 > 60000 || isNaN(data45)) {
-                  const err123 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err123];
@@ -36343,48 +36342,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data45 < 100 || isNaN(data45)) {
-                  const err124 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err124];
-                  } else {
-                    vErrors.push(err124);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data43.multiplier !== undefined) {
-              const data46 = data43.multiplier;
+            if (data44.minTxMilliseconds !== undefined) {
+              const data46 = data44.minTxMilliseconds;
               if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
-                const err125 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err124 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err125];
+                  vErrors = [err124];
                 } else {
-                  vErrors.push(err125);
+                  vErrors.push(err124);
                 }
                 errors++;
               }
               if (typeof data46 == 'number' && isFinite(data46)) {
-                if (data46 > 20 || isNaN(data46)) {
-                  const err126 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data46 > 60000 || isNaN(data46)) {
+                  const err125 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err125];
+                  } else {
+                    vErrors.push(err125);
+                  }
+                  errors++;
+                }
+                if (data46 < 100 || isNaN(data46)) {
+                  const err126 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err126];
@@ -36393,8 +36392,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data46 < 2 || isNaN(data46)) {
-                  const err127 = {
+              }
+            }
+            if (data44.multiplier !== undefined) {
+              const data47 = data44.multiplier;
+              if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
+                const err127 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err127];
+                } else {
+                  vErrors.push(err127);
+                }
+                errors++;
+              }
+              if (typeof data47 == 'number' && isFinite(data47)) {
+                if (data47 > 20 || isNaN(data47)) {
+                  const err128 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err128];
+                  } else {
+                    vErrors.push(err128);
+                  }
+                  errors++;
+                }
+                if (data47 < 2 || isNaN(data47)) {
+                  const err129 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -36402,16 +36436,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err127];
+                    vErrors = [err129];
                   } else {
-                    vErrors.push(err127);
+                    vErrors.push(err129);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err128 = {
+            const err130 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -36419,18 +36453,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err128];
+              vErrors = [err130];
             } else {
-              vErrors.push(err128);
+              vErrors.push(err130);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data47 = data3.mirroring;
-          if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
-            if (data47.nodeInterfaces === undefined) {
-              const err129 = {
+          const data48 = data3.mirroring;
+          if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
+            if (data48.nodeInterfaces === undefined) {
+              const err131 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -36438,13 +36472,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err129];
+                vErrors = [err131];
               } else {
-                vErrors.push(err129);
+                vErrors.push(err131);
               }
               errors++;
             }
-            for (const key8 in data47) {
+            for (const key8 in data48) {
               if (
                 !(
                   key8 === 'nodeInterfaces' ||
@@ -36453,47 +36487,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
-                const err130 = {
+                const err132 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err130];
-                } else {
-                  vErrors.push(err130);
-                }
-                errors++;
-              }
-            }
-            if (data47.nodeInterfaces !== undefined) {
-              const data48 = data47.nodeInterfaces;
-              if (typeof data48 !== 'string') {
-                const err131 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err131];
-                } else {
-                  vErrors.push(err131);
-                }
-                errors++;
-              }
-              if (!(data48 === 'Allowed' || data48 === 'Denied')) {
-                const err132 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err132];
@@ -36503,11 +36502,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data47.collectors !== undefined) {
-              const data49 = data47.collectors;
-              if (Array.isArray(data49)) {
-                if (data49.length > 32) {
-                  const err133 = {
+            if (data48.nodeInterfaces !== undefined) {
+              const data49 = data48.nodeInterfaces;
+              if (typeof data49 !== 'string') {
+                const err133 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err133];
+                } else {
+                  vErrors.push(err133);
+                }
+                errors++;
+              }
+              if (!(data49 === 'Allowed' || data49 === 'Denied')) {
+                const err134 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err134];
+                } else {
+                  vErrors.push(err134);
+                }
+                errors++;
+              }
+            }
+            if (data48.collectors !== undefined) {
+              const data50 = data48.collectors;
+              if (Array.isArray(data50)) {
+                if (data50.length > 32) {
+                  const err135 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -36515,18 +36549,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err133];
+                    vErrors = [err135];
                   } else {
-                    vErrors.push(err133);
+                    vErrors.push(err135);
                   }
                   errors++;
                 }
-                const len7 = data49.length;
+                const len7 = data50.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data50 = data49[i7];
-                  if (typeof data50 === 'string') {
-                    if (data50.length > 64) {
-                      const err134 = {
+                  const data51 = data50[i7];
+                  if (typeof data51 === 'string') {
+                    if (data51.length > 64) {
+                      const err136 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -36534,14 +36568,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err134];
+                        vErrors = [err136];
                       } else {
-                        vErrors.push(err134);
+                        vErrors.push(err136);
                       }
                       errors++;
                     }
                   } else {
-                    const err135 = {
+                    const err137 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -36549,25 +36583,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err135];
+                      vErrors = [err137];
                     } else {
-                      vErrors.push(err135);
+                      vErrors.push(err137);
                     }
                     errors++;
                   }
                 }
-                let i8 = data49.length;
+                let i8 = data50.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data49[i8];
+                    const item0 = data50[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err136 = {
+                      const err138 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -36575,9 +36609,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err136];
+                        vErrors = [err138];
                       } else {
-                        vErrors.push(err136);
+                        vErrors.push(err138);
                       }
                       errors++;
                       break;
@@ -36586,7 +36620,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err137 = {
+                const err139 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -36594,19 +36628,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err137];
+                  vErrors = [err139];
                 } else {
-                  vErrors.push(err137);
+                  vErrors.push(err139);
                 }
                 errors++;
               }
             }
-            if (data47.namespaceSelector !== undefined) {
-              const data51 = data47.namespaceSelector;
-              if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-                for (const key9 in data51) {
+            if (data48.namespaceSelector !== undefined) {
+              const data52 = data48.namespaceSelector;
+              if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
+                for (const key9 in data52) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err138 = {
+                    const err140 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -36615,18 +36649,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err138];
+                      vErrors = [err140];
                     } else {
-                      vErrors.push(err138);
+                      vErrors.push(err140);
                     }
                     errors++;
                   }
                 }
-                if (data51.matchLabels !== undefined) {
-                  const data52 = data51.matchLabels;
-                  if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
-                    if (Object.keys(data52).length > 32) {
-                      const err139 = {
+                if (data52.matchLabels !== undefined) {
+                  const data53 = data52.matchLabels;
+                  if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
+                    if (Object.keys(data53).length > 32) {
+                      const err141 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -36635,17 +36669,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err139];
+                        vErrors = [err141];
                       } else {
-                        vErrors.push(err139);
+                        vErrors.push(err141);
                       }
                       errors++;
                     }
-                    for (const key10 in data52) {
-                      const data53 = data52[key10];
-                      if (typeof data53 === 'string') {
-                        if (data53.length > 63) {
-                          const err140 = {
+                    for (const key10 in data53) {
+                      const data54 = data53[key10];
+                      if (typeof data54 === 'string') {
+                        if (data54.length > 63) {
+                          const err142 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -36657,14 +36691,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err140];
+                            vErrors = [err142];
                           } else {
-                            vErrors.push(err140);
+                            vErrors.push(err142);
                           }
                           errors++;
                         }
                       } else {
-                        const err141 = {
+                        const err143 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -36676,15 +36710,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err141];
+                          vErrors = [err143];
                         } else {
-                          vErrors.push(err141);
+                          vErrors.push(err143);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err142 = {
+                    const err144 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -36693,18 +36727,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err142];
+                      vErrors = [err144];
                     } else {
-                      vErrors.push(err142);
+                      vErrors.push(err144);
                     }
                     errors++;
                   }
                 }
-                if (data51.matchExpressions !== undefined) {
-                  const data54 = data51.matchExpressions;
-                  if (Array.isArray(data54)) {
-                    if (data54.length > 16) {
-                      const err143 = {
+                if (data52.matchExpressions !== undefined) {
+                  const data55 = data52.matchExpressions;
+                  if (Array.isArray(data55)) {
+                    if (data55.length > 16) {
+                      const err145 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -36713,18 +36747,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err143];
+                        vErrors = [err145];
                       } else {
-                        vErrors.push(err143);
+                        vErrors.push(err145);
                       }
                       errors++;
                     }
-                    const len8 = data54.length;
+                    const len8 = data55.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data55 = data54[i9];
-                      if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
-                        if (data55.key === undefined) {
-                          const err144 = {
+                      const data56 = data55[i9];
+                      if (data56 && typeof data56 == 'object' && !Array.isArray(data56)) {
+                        if (data56.key === undefined) {
+                          const err146 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -36733,14 +36767,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err144];
+                            vErrors = [err146];
                           } else {
-                            vErrors.push(err144);
+                            vErrors.push(err146);
                           }
                           errors++;
                         }
-                        if (data55.operator === undefined) {
-                          const err145 = {
+                        if (data56.operator === undefined) {
+                          const err147 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -36749,59 +36783,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err145];
+                            vErrors = [err147];
                           } else {
-                            vErrors.push(err145);
+                            vErrors.push(err147);
                           }
                           errors++;
                         }
-                        for (const key11 in data55) {
+                        for (const key11 in data56) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err146 = {
+                            const err148 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err146];
-                            } else {
-                              vErrors.push(err146);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data55.key !== undefined) {
-                          const data56 = data55.key;
-                          if (typeof data56 === 'string') {
-                            if (data56.length > 317) {
-                              const err147 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err147];
-                              } else {
-                                vErrors.push(err147);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err148 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err148];
@@ -36811,10 +36807,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data55.operator !== undefined) {
-                          const data57 = data55.operator;
-                          if (typeof data57 !== 'string') {
-                            const err149 = {
+                        if (data56.key !== undefined) {
+                          const data57 = data56.key;
+                          if (typeof data57 === 'string') {
+                            if (data57.length > 317) {
+                              const err149 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err149];
+                              } else {
+                                vErrors.push(err149);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err150 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err150];
+                            } else {
+                              vErrors.push(err150);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data56.operator !== undefined) {
+                          const data58 = data56.operator;
+                          if (typeof data58 !== 'string') {
+                            const err151 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -36824,16 +36858,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err149];
+                              vErrors = [err151];
                             } else {
-                              vErrors.push(err149);
+                              vErrors.push(err151);
                             }
                             errors++;
                           }
                           if (
-                            !(data57 === 'In' || data57 === 'NotIn' || data57 === 'Exists' || data57 === 'DoesNotExist')
+                            !(data58 === 'In' || data58 === 'NotIn' || data58 === 'Exists' || data58 === 'DoesNotExist')
                           ) {
-                            const err150 = {
+                            const err152 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -36847,18 +36881,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err150];
+                              vErrors = [err152];
                             } else {
-                              vErrors.push(err150);
+                              vErrors.push(err152);
                             }
                             errors++;
                           }
                         }
-                        if (data55.values !== undefined) {
-                          const data58 = data55.values;
-                          if (Array.isArray(data58)) {
-                            if (data58.length > 32) {
-                              const err151 = {
+                        if (data56.values !== undefined) {
+                          const data59 = data56.values;
+                          if (Array.isArray(data59)) {
+                            if (data59.length > 32) {
+                              const err153 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -36868,18 +36902,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err151];
+                                vErrors = [err153];
                               } else {
-                                vErrors.push(err151);
+                                vErrors.push(err153);
                               }
                               errors++;
                             }
-                            const len9 = data58.length;
+                            const len9 = data59.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data59 = data58[i10];
-                              if (typeof data59 === 'string') {
-                                if (data59.length > 63) {
-                                  const err152 = {
+                              const data60 = data59[i10];
+                              if (typeof data60 === 'string') {
+                                if (data60.length > 63) {
+                                  const err154 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -36893,14 +36927,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err152];
+                                    vErrors = [err154];
                                   } else {
-                                    vErrors.push(err152);
+                                    vErrors.push(err154);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err153 = {
+                                const err155 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -36914,15 +36948,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err153];
+                                  vErrors = [err155];
                                 } else {
-                                  vErrors.push(err153);
+                                  vErrors.push(err155);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err154 = {
+                            const err156 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -36932,15 +36966,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err154];
+                              vErrors = [err156];
                             } else {
-                              vErrors.push(err154);
+                              vErrors.push(err156);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err155 = {
+                        const err157 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -36949,15 +36983,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err155];
+                          vErrors = [err157];
                         } else {
-                          vErrors.push(err155);
+                          vErrors.push(err157);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err156 = {
+                    const err158 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -36966,15 +37000,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err156];
+                      vErrors = [err158];
                     } else {
-                      vErrors.push(err156);
+                      vErrors.push(err158);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err157 = {
+                const err159 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -36982,17 +37016,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err157];
+                  vErrors = [err159];
                 } else {
-                  vErrors.push(err157);
+                  vErrors.push(err159);
                 }
                 errors++;
               }
             }
-            if (data47.sessionsPerNamespace !== undefined) {
-              const data60 = data47.sessionsPerNamespace;
-              if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
-                const err158 = {
+            if (data48.sessionsPerNamespace !== undefined) {
+              const data61 = data48.sessionsPerNamespace;
+              if (!(typeof data61 == 'number' && !(data61 % 1) && !isNaN(data61) && isFinite(data61))) {
+                const err160 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -37000,15 +37034,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err158];
+                  vErrors = [err160];
                 } else {
-                  vErrors.push(err158);
+                  vErrors.push(err160);
                 }
                 errors++;
               }
-              if (typeof data60 == 'number' && isFinite(data60)) {
-                if (data60 > 1000 || isNaN(data60)) {
-                  const err159 = {
+              if (typeof data61 == 'number' && isFinite(data61)) {
+                if (data61 > 1000 || isNaN(data61)) {
+                  const err161 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -37016,14 +37050,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err159];
+                    vErrors = [err161];
                   } else {
-                    vErrors.push(err159);
+                    vErrors.push(err161);
                   }
                   errors++;
                 }
-                if (data60 < 0 || isNaN(data60)) {
-                  const err160 = {
+                if (data61 < 0 || isNaN(data61)) {
+                  const err162 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -37031,16 +37065,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err160];
+                    vErrors = [err162];
                   } else {
-                    vErrors.push(err160);
+                    vErrors.push(err162);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err161 = {
+            const err163 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -37048,19 +37082,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err161];
+              vErrors = [err163];
             } else {
-              vErrors.push(err161);
+              vErrors.push(err163);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data61 = data3.database;
-          if (data61 && typeof data61 == 'object' && !Array.isArray(data61)) {
-            for (const key12 in data61) {
+          const data62 = data3.database;
+          if (data62 && typeof data62 == 'object' && !Array.isArray(data62)) {
+            for (const key12 in data62) {
               if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err162 = {
+                const err164 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -37068,18 +37102,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err162];
+                  vErrors = [err164];
                 } else {
-                  vErrors.push(err162);
+                  vErrors.push(err164);
                 }
                 errors++;
               }
             }
-            if (data61.northbound !== undefined) {
-              const data62 = data61.northbound;
-              if (Array.isArray(data62)) {
-                if (data62.length > 5) {
-                  const err163 = {
+            if (data62.northbound !== undefined) {
+              const data63 = data62.northbound;
+              if (Array.isArray(data63)) {
+                if (data63.length > 5) {
+                  const err165 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -37087,14 +37121,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err163];
+                    vErrors = [err165];
                   } else {
-                    vErrors.push(err163);
+                    vErrors.push(err165);
                   }
                   errors++;
                 }
-                if (data62.length < 1) {
-                  const err164 = {
+                if (data63.length < 1) {
+                  const err166 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -37102,18 +37136,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err164];
+                    vErrors = [err166];
                   } else {
-                    vErrors.push(err164);
+                    vErrors.push(err166);
                   }
                   errors++;
                 }
-                const len10 = data62.length;
+                const len10 = data63.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data63 = data62[i11];
-                  if (typeof data63 === 'string') {
-                    if (data63.length > 253) {
-                      const err165 = {
+                  const data64 = data63[i11];
+                  if (typeof data64 === 'string') {
+                    if (data64.length > 253) {
+                      const err167 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -37121,14 +37155,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err165];
+                        vErrors = [err167];
                       } else {
-                        vErrors.push(err165);
+                        vErrors.push(err167);
                       }
                       errors++;
                     }
                   } else {
-                    const err166 = {
+                    const err168 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -37136,15 +37170,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err166];
+                      vErrors = [err168];
                     } else {
-                      vErrors.push(err166);
+                      vErrors.push(err168);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err167 = {
+                const err169 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -37152,18 +37186,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err167];
+                  vErrors = [err169];
                 } else {
-                  vErrors.push(err167);
+                  vErrors.push(err169);
                 }
                 errors++;
               }
             }
-            if (data61.southbound !== undefined) {
-              const data64 = data61.southbound;
-              if (Array.isArray(data64)) {
-                if (data64.length > 5) {
-                  const err168 = {
+            if (data62.southbound !== undefined) {
+              const data65 = data62.southbound;
+              if (Array.isArray(data65)) {
+                if (data65.length > 5) {
+                  const err170 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -37171,14 +37205,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err168];
+                    vErrors = [err170];
                   } else {
-                    vErrors.push(err168);
+                    vErrors.push(err170);
                   }
                   errors++;
                 }
-                if (data64.length < 1) {
-                  const err169 = {
+                if (data65.length < 1) {
+                  const err171 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -37186,18 +37220,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err169];
+                    vErrors = [err171];
                   } else {
-                    vErrors.push(err169);
+                    vErrors.push(err171);
                   }
                   errors++;
                 }
-                const len11 = data64.length;
+                const len11 = data65.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data65 = data64[i12];
-                  if (typeof data65 === 'string') {
-                    if (data65.length > 253) {
-                      const err170 = {
+                  const data66 = data65[i12];
+                  if (typeof data66 === 'string') {
+                    if (data66.length > 253) {
+                      const err172 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -37205,14 +37239,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err170];
+                        vErrors = [err172];
                       } else {
-                        vErrors.push(err170);
+                        vErrors.push(err172);
                       }
                       errors++;
                     }
                   } else {
-                    const err171 = {
+                    const err173 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -37220,54 +37254,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err171];
+                      vErrors = [err173];
                     } else {
-                      vErrors.push(err171);
+                      vErrors.push(err173);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err172 = {
+                const err174 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err172];
-                } else {
-                  vErrors.push(err172);
-                }
-                errors++;
-              }
-            }
-            if (data61.tlsSecret !== undefined) {
-              const data66 = data61.tlsSecret;
-              if (typeof data66 === 'string') {
-                if (data66.length > 253) {
-                  const err173 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err173];
-                  } else {
-                    vErrors.push(err173);
-                  }
-                  errors++;
-                }
-              } else {
-                const err174 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err174];
@@ -37277,8 +37277,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data62.tlsSecret !== undefined) {
+              const data67 = data62.tlsSecret;
+              if (typeof data67 === 'string') {
+                if (data67.length > 253) {
+                  const err175 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err175];
+                  } else {
+                    vErrors.push(err175);
+                  }
+                  errors++;
+                }
+              } else {
+                const err176 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err176];
+                } else {
+                  vErrors.push(err176);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err175 = {
+            const err177 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -37286,15 +37320,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err175];
+              vErrors = [err177];
             } else {
-              vErrors.push(err175);
+              vErrors.push(err177);
             }
             errors++;
           }
         }
       } else {
-        const err176 = {
+        const err178 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -37302,17 +37336,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err176];
+          vErrors = [err178];
         } else {
-          vErrors.push(err176);
+          vErrors.push(err178);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data67 = data.status;
-      if (!(data67 && typeof data67 == 'object' && !Array.isArray(data67))) {
-        const err177 = {
+      const data68 = data.status;
+      if (!(data68 && typeof data68 == 'object' && !Array.isArray(data68))) {
+        const err179 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -37320,15 +37354,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err177];
+          vErrors = [err179];
         } else {
-          vErrors.push(err177);
+          vErrors.push(err179);
         }
         errors++;
       }
     }
   } else {
-    const err178 = {
+    const err180 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -37336,9 +37370,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err178];
+      vErrors = [err180];
     } else {
-      vErrors.push(err178);
+      vErrors.push(err180);
     }
     errors++;
   }

@@ -10,6 +10,8 @@ import { ipFinding } from '../../topology/addressing/ip-findings.ts';
 import { ipReferences, subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { type AttachedPods, podsOfAttachment } from '../../topology/attachments/attachments.ts';
 import { listedServiceFinding } from '../../topology/attachments/endpoint-slices.ts';
+import { isBeingReplaced, misplacedVerdict } from '../../topology/misplaced-pods/eviction.ts';
+import { isLateAttachment } from '../../topology/misplaced-pods/misplaced-pods.ts';
 import { droppingHopOf } from '../../topology/peerings/dropping-hops.ts';
 import type { Report } from '../kind.ts';
 
@@ -28,8 +30,9 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
         references ?? unmanagedFinding(world, attachment) ?? listedServiceFinding(world, attachment),
       ),
       Programmed: { status: 'True', reason: 'Programmed', message: '' },
-      Ready: ready(world, attachment, pods),
+      Ready: replacingPods(world, attachment, pods) ?? ready(world, attachment, pods),
     },
+    recordsEdits: true,
     status: {
       pods: { attached: pods.ips.length, pending: pods.pending.length, shadowed: pods.shadowed.length },
     },
@@ -45,6 +48,18 @@ function unmanagedFinding(world: World<Inputs>, { spec }: Inputs['NetworkAttachm
     refs: [`Subnet/${spec.subnet}`],
     message: `Subnet ${spec.subnet} is Unmanaged, so pods get the interface without routes and services. Remove these fields, and set routes in the pod.`,
   };
+}
+
+/** `Ready` while the controller evicts pods that started just before the NetworkAttachment. */
+function replacingPods(
+  world: World<Inputs>,
+  attachment: Inputs['NetworkAttachment'],
+  { pending }: AttachedPods,
+): Verdict | undefined {
+  const pods = pending
+    .map((name) => world.get('Pod', `${attachment.meta.namespace}/${name}`)!)
+    .filter((pod) => isLateAttachment(world, pod, attachment) && isBeingReplaced(world, pod));
+  return misplacedVerdict(world, 'NetworkAttachment', pods, `lack its ${attachment.spec.interface}`);
 }
 
 function ready(

@@ -10,8 +10,10 @@ import { isUndecided, partName } from '../../model/vpc-claims.ts';
 import type { World } from '../../store/store.ts';
 import { classNameOf, servingClaim } from '../../topology/addressing/claimed-namespaces.ts';
 import { podsInSubnets } from '../../topology/addressing/shares.ts';
+import { misplacedVerdict, olderPodsVerdict } from '../../topology/misplaced-pods/eviction.ts';
+import { podsElsewhere } from '../../topology/misplaced-pods/misplaced-pods.ts';
 import { droppingNextHop } from '../../topology/peerings/dropping-hops.ts';
-import { awaitedPeer } from '../../topology/self-service/consent.ts';
+import { awaitedPeer, boundPeers } from '../../topology/self-service/consent.ts';
 import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts';
 import { claimRefusal } from '../../topology/self-service/grants.ts';
 import { holdingsOf, isClaimUsed, remainingParts } from '../../topology/self-service/holdings.ts';
@@ -30,7 +32,20 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   const refusal = claimRefusal(world, key);
   // It is about to be granted.
   if (!refusal && isUndecided(claim)) return undefined;
-  const state = claim.meta.deleting ? ending(world, claim) : (partsVerdict(world, key) ?? ready(world, claim));
+  const elsewhere = world
+    .derive(expansionOf, key)
+    .filter(({ kind, name }) => kind === 'Subnet' && world.get(kind, name)?.part?.claim === key)
+    .map(({ name }) => podsElsewhere(world, name));
+  const misplaced = misplacedVerdict(
+    world,
+    'VpcClaim',
+    elsewhere.flatMap(({ recent }) => recent),
+    'run in another Vpc',
+  );
+  const olderPods = olderPodsVerdict(elsewhere.flatMap(({ older }) => older));
+  const state = claim.meta.deleting
+    ? ending(world, claim)
+    : (misplaced ?? partsVerdict(world, key) ?? ready(world, claim));
   return {
     verdicts: {
       Accepted: verdict('Accepted', refusal),
@@ -39,9 +54,10 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
         ? trueFor(refusal ? 'Held' : 'Programmed')
         : { status: 'False', reason: 'Withheld', message: 'Nothing is granted.' },
       Ready: state,
+      ...(olderPods && { PodsElsewhere: olderPods }),
     },
     status: statusOf(world, claim),
-    patient: !refusal,
+    patient: !refusal && !misplaced,
   };
 }
 
@@ -64,6 +80,8 @@ function partsVerdict(world: World<Inputs>, key: string): Verdict | undefined {
   for (const { kind, name, facts } of parts) {
     const { status, reason } = facts!.part!.ready!;
     if (status === 'True') continue;
+    // The part's status still names pods that are gone.
+    if (reason === 'ReplacingPods' || reason === 'PodsMisplaced') return pending(`Waiting for ${kind} ${name}.`);
     if (hasTrait(reason, 'starting') || (kind === 'Vpc' && reason === 'NextHopUnreachable'))
       return pending(`Waiting for ${kind} ${name} (${reason}). If this stays, ask the network admin.`);
     const entry = reasonEntry(reason);
@@ -106,15 +124,18 @@ function ready(world: World<Inputs>, claim: Claim): Verdict {
   return verdict('Ready', undefined, vpc?.part ? droppingNextHop(world, vpc) : '');
 }
 
-function statusOf(world: World<Inputs>, { meta, granted, isGrantUnwritten }: Claim): Report['status'] {
+function statusOf(world: World<Inputs>, claim: Claim): Report['status'] {
+  const { meta, granted, isGrantUnwritten } = claim;
+  const peers = boundPeers(world, claim);
   const name = granted?.class ?? classNameOf(world, meta.namespace);
   const offer = name === undefined ? undefined : world.get('VpcClass', name)?.spec;
   const named = granted && world.get('Gateway', partName(meta));
   const gateway = named?.part ? named : undefined;
-  const [first, ...others] = granted?.ranges.flatMap(({ cidrs }) => cidrs) ?? [];
+  const [first, ...others] = granted?.ranges.map(({ cidrs }) => cidrs.join(',')) ?? [];
   return {
     ...(isGrantUnwritten && { granted }),
     class: name,
+    peers: peers.length > 0 ? peers : undefined,
     limits: offer?.limits,
     vpc: granted && (offer?.sharedVpc ?? partName(meta)),
     subnetsUsed:

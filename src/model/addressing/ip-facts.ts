@@ -1,4 +1,5 @@
 // What translations may read of an IP. A controller keeps one of these for each pod, so their shape decides its memory.
+import { overflowAnnotation } from '../../api/group.ts';
 import { findCondition, type IP, type IPAttachment, type IPSpec, labels } from '../../api/index.ts';
 import { hasTrait } from '../../api/reason-lookup.ts';
 import { type BackupFacts, backupFacts } from '../backup-note.ts';
@@ -25,6 +26,8 @@ export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   readonly keptFor?: Keeper;
   /** The controller retained it, and its owner is not known any more. */
   readonly ownerless?: true;
+  /** The controller chose its Subnet because the preferred Subnet could not give the pod an address. */
+  readonly overflowed?: true;
   /** Of a virtual machine: the pod that runs it, and the one that it is moving to. */
   readonly pod?: string;
   readonly movingTo?: string;
@@ -65,6 +68,7 @@ export function ipFacts(ip: IP): IPFacts {
     ...(keptFor ? { keptFor } : {}),
     ...backupFacts(metadata),
     ...(ownerless ? { ownerless } : {}),
+    ...(metadata.annotations?.[overflowAnnotation] === undefined ? {} : { overflowed: true as const }),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),
     ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod }),
     ...(hasOwnLabels(metadata.labels) ? { labels: metadata.labels } : {}),

@@ -1,4 +1,5 @@
 /** Finds mistakes in manifests before anything is applied: in single objects, and between the objects of all files. */
+
 import { groupOf, nameOf, placed, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestFile, ManifestObject } from '../../manifests/documents.ts';
 import { paced, type Tick } from '../../manifests/tick.ts';
@@ -11,6 +12,7 @@ import { simulate } from '../simulation.ts';
 import { surroundings } from '../surroundings.ts';
 import { policyFindings } from './cluster-policy-findings.ts';
 import { conditionFindings, firstCauses } from './condition-findings.ts';
+import { defaultSubnetLabelFindings } from './default-subnet-label.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { policySlips } from './policy-slips.ts';
@@ -91,6 +93,7 @@ function conflicts(
     [
       ...servingFindings(simulation, object),
       ...serviceRangeFindings(simulation.world, object),
+      ...defaultSubnetLabelFindings(simulation.world, object),
       ...policySlips(simulation.world, object),
       ...sizeFindings(simulation.world, object),
     ].map(({ field, ...finding }) => ({

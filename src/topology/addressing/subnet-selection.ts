@@ -5,7 +5,7 @@
  */
 
 import type { LabelSelector } from '../../api/generated/types.ts';
-import { namespaceNameLabel, systemNamespace } from '../../api/group.ts';
+import { defaultSubnetLabel, namespaceNameLabel, systemNamespace } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { namespacesByTerm, subnetsByTerm } from '../../model/indexes.ts';
 import { hasRequirements, labelTerms, selectorTerms, selects } from '../../model/kubernetes/selector.ts';
@@ -14,6 +14,7 @@ import type { Finding } from '../../model/verdict.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { claimedSubnets, isFenced } from './claimed-namespaces.ts';
+import { refusesDefaultSubnet } from './default-subnet-label.ts';
 import { partsFor } from './subnet-pools.ts';
 import { unpooled } from './subnet-ranges.ts';
 import { defaultSubnets, subnetFinding, subnetNetwork } from './subnets.ts';
@@ -105,6 +106,13 @@ export function heldBackBy(world: World<Inputs>, name: string): readonly string[
   });
 }
 
+/** The default Subnets that the pods of a namespace get if no other Subnet is meant for them. */
+export const defaultSubnetsFor = (world: World<Inputs>, namespace: string): readonly string[] =>
+  mayUseDefault(world, namespace) ? world.derive(defaultSubnets, '') : [];
+
+const mayUseDefault = (world: World<Inputs>, namespace: string): boolean =>
+  !world.derive(isFenced, namespace) && !world.derive(refusesDefaultSubnet, namespace);
+
 /**
  * The Subnets that can give a pod its address, in order of preference. All are in one Vpc. Empty if none serves the
  * pod.
@@ -119,7 +127,7 @@ export function candidates(world: World<Inputs>, pod: Inputs['Pod']): readonly s
   const names =
     meant.length > 0
       ? usable(world, meant).map(({ meta }) => meta.name)
-      : world.derive(defaultSubnets, '').filter((name) => takesPods(world, world.get('Subnet', name)!));
+      : defaultSubnetsFor(world, namespace).filter((name) => takesPods(world, world.get('Subnet', name)!));
   const vpc = names[0] && world.get('Subnet', names[0])?.spec.vpc;
   const ofVpc = names.filter((name) => world.get('Subnet', name)?.spec.vpc === vpc);
   if (ofVpc.length < 2) return ofVpc;
@@ -133,7 +141,7 @@ export function awaitedNetwork(world: World<Inputs>, pod: Inputs['Pod']): Findin
   const claimed = world.derive(isFenced, pod.meta.namespace) ? claimedSubnets(world, pod) : [];
   if ('reason' in claimed) return claimed;
   const [own] = meantForPod(world, pod);
-  if (!own) return undefined;
+  if (!own) return world.derive(refusesDefaultSubnet, pod.meta.namespace) ? awaitsOwnSubnet(pod) : undefined;
   const { name, deleting } = own.meta;
   const cause = world.derive(subnetFinding, name)?.reason ?? `Vpc ${own.spec.vpc} is missing or not accepted`;
   const state = deleting
@@ -141,6 +149,11 @@ export function awaitedNetwork(world: World<Inputs>, pod: Inputs['Pod']): Findin
     : `is not in force (${cause}). Ask the network admin to correct or delete it`;
   return { reason: 'NotServed', message: `Pod ${pod.meta.name} waits, because its Subnet ${name} ${state}.` };
 }
+
+const awaitsOwnSubnet = ({ meta: { name, namespace } }: Inputs['Pod']): Finding => ({
+  reason: 'NotServed',
+  message: `Pod ${name} waits for a Subnet that selects it, because the label ${defaultSubnetLabel} of namespace ${namespace} rules out the default Subnet. Create such a Subnet, or ask the network admin for one.`,
+});
 
 /** Why a pod has no {@link candidates}. */
 export const whyUnserved = (world: World<Inputs>, pod: Inputs['Pod']): Finding =>
@@ -156,6 +169,12 @@ export function permission(world: World<Inputs>, subnet: Inputs['Subnet'], names
   const { from, selector } = subnet.spec.allowedNamespaces;
   const labels = world.get('Namespace', namespace)?.labels ?? {};
   const name = subnet.meta.name;
+  if (subnet.spec.default && world.derive(refusesDefaultSubnet, namespace))
+    return {
+      reason: 'RefNotPermitted',
+      refs: [`Subnet/${name}`],
+      message: `Subnet ${name} is a default Subnet, which the label ${defaultSubnetLabel} of namespace ${namespace} rules out. Use another Subnet.`,
+    };
   const permitted =
     from === 'All' ||
     (from === 'Selector' && selects(selector, labels)) ||
@@ -180,7 +199,7 @@ function serves(world: World<Inputs>, subnet: Inputs['Subnet'], namespace: strin
 const usesDefault: Derivation<Inputs, boolean> = {
   name: 'usesDefault',
   compute: (world, namespace) =>
-    !world.derive(isFenced, namespace) &&
+    mayUseDefault(world, namespace) &&
     world
       .derive(meantForNamespace, namespace)
       .every(

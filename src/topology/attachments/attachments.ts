@@ -99,6 +99,15 @@ export function interfacesOfPod(world: World<Inputs>, pod: Inputs['Pod']): reado
   return main === undefined ? undefined : (world.get('IP', main)?.attachment?.interfaces ?? []);
 }
 
+/** The NetworkAttachments that select a pod which was connected without their interface. */
+export function missedAttachments(world: World<Inputs>, pod: Inputs['Pod']): readonly Inputs['NetworkAttachment'][] {
+  const lacks = ({ meta, spec }: Inputs['NetworkAttachment']): boolean =>
+    world.get('IP', ipOfPod(world, pod.meta, spec.interface) ?? '')?.attachment?.name !== meta.name;
+  return allAttachmentsFor(world, pod).filter(
+    (each) => !isOnRequest(each) && interfacesOfPod(world, pod) !== undefined && lacks(each),
+  );
+}
+
 /** The IPs of a pod's additional interfaces: of those that it has, or will have once it is connected. */
 export function additionalIpsOfPod(world: World<Inputs>, pod: Inputs['Pod']): readonly string[] {
   const connected = interfacesOfPod(world, pod);
@@ -202,11 +211,10 @@ export const podsOfAttachment: Derivation<Inputs, AttachedPods> = {
         (isRefused(world, ip) ? refused : waits ? unrequested : ips).push(ip);
         continue;
       }
-      const { given, shadowed: lost } = world.derive(attachmentsOfPod, each);
+      const { shadowed: lost } = world.derive(attachmentsOfPod, each);
       const loss = lost.find((one) => one.name === name);
       if (loss) shadowed.push({ pod: pod.meta.name, by: loss.by });
-      else if (given.includes(name) && !isOnRequest(attachment!) && interfacesOfPod(world, pod))
-        pending.push(pod.meta.name);
+      else if (missedAttachments(world, pod).some(({ meta }) => meta.name === name)) pending.push(pod.meta.name);
     }
     return { ips, refused, pending, unrequested, shadowed };
   },

@@ -11,8 +11,8 @@ type Claim = Inputs['VpcClaim'];
 const entryFor = (peers: readonly VpcClaimPeer[] | undefined, other: VpcClaimPeer): VpcClaimPeer | undefined =>
   peers?.find((peer) => keyOf(peer) === keyOf(other));
 
-const boundUid = ({ spec }: Claim, peer: VpcClaimPeer): string | undefined =>
-  peer.uid ?? entryFor(spec.allocated?.peers, peer)?.uid;
+const boundUid = ({ spec, consented }: Claim, peer: VpcClaimPeer): string | undefined =>
+  peer.uid ?? entryFor(spec.allocated?.peers, peer)?.uid ?? entryFor(consented, peer)?.uid;
 
 /** The peers of a claim with their identities. One that has none yet is bound to the claim that has its name now. */
 export const boundPeers = (world: World<Inputs>, claim: Claim): readonly VpcClaimPeer[] =>

@@ -1,6 +1,8 @@
 // What people meet in kubectl: names, columns, explanations, field selectors.
+
 import assert from 'node:assert/strict';
 import { kindNames, kinds } from '../../../src/api/generated/kinds.ts';
+import { printedLists } from '../../../src/api/printed-lists.ts';
 import { apiServer, create, patch, remove } from '../../support/api/server.ts';
 import type { ApiServer } from '../../support/bed/api-server.ts';
 
@@ -54,7 +56,15 @@ describe('kubectl', function () {
     await patch(
       'Subnet',
       'web',
-      { status: { ipv4: usage, ipv6: { used: '7' }, egress: { mode: 'Distributed' }, conditions: [condition] } },
+      {
+        status: {
+          ipv4: usage,
+          ipv6: { used: '7' },
+          printed: printedLists('Subnet', { spec: { cidrs: ['10.1.0.0/24', 'fd01::/64'] }, status: {} }),
+          egress: { mode: 'Distributed' },
+          conditions: [condition],
+        },
+      },
       { part: '/status' },
     );
     await patch('IP', 'db-0', { status: { ipv4: '10.1.0.10', node: 'n1' } }, { part: '/status' });
@@ -65,6 +75,7 @@ describe('kubectl', function () {
         'edge',
         {
           addresses: ['192.0.2.100', 'fd02::100'],
+          printed: { addresses: '192.0.2.100,fd02::100' },
           activeNode: 'n2',
           standby: 1,
           subnets: 3,
@@ -153,7 +164,7 @@ describe('kubectl', function () {
     ]);
     assert.match(
       row ?? '',
-      /^web +team-a +\["10\.1\.0\.0\/24","fd01::\/64"\] +12 +241 +7 +Distributed +True +Exhausted +\d+s$/,
+      /^web +team-a +10\.1\.0\.0\/24,fd01::\/64 +12 +241 +7 +Distributed +True +Exhausted +\d+s$/,
     );
     const [wide] = await get('vsub', 'web', '-o', 'wide');
     assert.deepEqual(wide?.split(/ {2,}/).slice(-5), ['ISOLATION', 'NAMESPACES', 'MTU', 'VERSION', 'MESSAGE']);
@@ -189,7 +200,7 @@ describe('kubectl', function () {
     const expected: Readonly<Record<string, readonly [header: RegExp, row: RegExp, wide: RegExp]>> = {
       vgw: [
         /^NAME +VPC +ADDRESSES +ACTIVE +STANDBY +READY +REASON +AGE$/,
-        /^edge +team-a +\["192\.0\.2\.100","fd02::100"\] +n2 +1 +True +Active +\d+s$/,
+        /^edge +team-a +192\.0\.2\.100,fd02::100 +n2 +1 +True +Active +\d+s$/,
         /SUBNETS +MESSAGE$/,
       ],
       vprov: [/^NAME +NODES +NODES READY +READY +REASON +AGE$/, /^ext +3 +2 +True +Ready +\d+s$/, /MESSAGE$/],

@@ -112,6 +112,8 @@ export const pods: Partial<Record<Reason, Entry>> = {
       ],
     },
   ],
+  ReplacingPods: { needs: 'time', test: 'integration/operator/controller/creation-order.test.ts' },
+  PodsMisplaced: { needs: 'time', test: 'integration/operator/controller/creation-order.test.ts' },
   PodsPending: [
     {
       world: [red, pod('a'), attachment('side', all)],

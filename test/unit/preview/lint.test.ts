@@ -18,6 +18,19 @@ const policy = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:
 const podWithPort =
   '---\n{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: a, ports: [{name: metrics, containerPort: 1}]}]}}';
 
+describe('lint of the label subnetes.io/default-subnet', () => {
+  const tenant = (labels: string) =>
+    check(
+      `${vpc}${subnet('a', '  cidrs: [10.2.0.0/24]\n  namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}')}---\n{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {${labels}}}}`,
+    ).map(({ severity, code }) => `${severity} ${code}`);
+
+  it('suggests the label in a note, and warns of an unknown value', () => {
+    assert.deepEqual(tenant(''), ['note CreationOrder']);
+    for (const value of ['never', 'allowed']) assert.deepEqual(tenant(`subnetes.io/default-subnet: ${value}`), []);
+    assert.deepEqual(tenant('subnetes.io/default-subnet: none'), ['warning UnknownLabelValue']);
+  });
+});
+
 const wrong: Readonly<Record<string, readonly [yaml: string, findings: readonly string[]]>> = {
   'ranges that overlap': [
     `${vpc}${subnet('a', '  cidrs: [10.2.0.0/24]')}---\n${subnet('b', '  cidrs: [10.2.0.128/25]')}`,

@@ -167,6 +167,15 @@ describe('a VpcClaim', () => {
       idOf(each) === 'VpcClaim/bank/main' ? { ...each, metadata: { ...each.metadata, uid: 'new' } } : each,
     );
     assert.match(stranger.says(main), /^AwaitingPeer: .* write uid: new /);
+    // As kubectl replace does, this drops spec.allocated and keeps the status.
+    const replaced = stranger.apply(claim(naming('bank')));
+    assert.match(replaced.says(main), /^AwaitingPeer: .* write uid: new /);
+    assert.equal(isPeered(replaced), false);
+    assert.equal(
+      isPeered(stranger.apply(claim()).apply(claim(naming('bank')))),
+      true,
+      'naming a peer again is a new consent',
+    );
     const withdrawn = peered.apply(claim(`subnets: [${pods('prefixLength: 16')}]`));
     assert.deepEqual([peered, stranger, stranger.apply(claim(naming('bank', 'uid: new'))), withdrawn].map(isPeered), [
       true,

@@ -1,0 +1,137 @@
+/** Evicts the pods that started just before their Subnet, NetworkAttachment or fixed address, and says why in an event on each pod. */
+
+import { KubeError } from '../../../src/kube/errors.ts';
+import type { EventRecorder } from '../../../src/kube/events.ts';
+import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
+import { keyOf } from '../../../src/model/meta.ts';
+import type { World } from '../../../src/store/store.ts';
+import { isFixedAddress } from '../../../src/topology/addressing/creation-order.ts';
+import { whySpared } from '../../../src/topology/misplaced-pods/eviction.ts';
+import {
+  type MisplacedPod,
+  misplacedPod,
+  podsInTheWayOf,
+} from '../../../src/topology/misplaced-pods/misplaced-pods.ts';
+import { Stage, type StageContext } from '../stage.ts';
+import { warnAbout } from '../warnings.ts';
+
+/** Milliseconds before the first attempt. The rest of a chart arrives meanwhile, so a pod that missed several objects is replaced only once. */
+const FIRST_ATTEMPT_MS = 1500;
+/** The longest pause in milliseconds between two attempts for a pod whose eviction is refused. */
+const MAX_PAUSE_MS = 15_000;
+
+/** A misplaced pod, and why it is not evicted if so. */
+interface Case extends MisplacedPod {
+  readonly spared: string | undefined;
+}
+
+/** What this process has done about a misplaced pod. */
+interface Progress {
+  readonly uid: string;
+  /** The earliest time of the next attempt, by `performance.now()`. Infinite after the eviction. */
+  notBefore: number;
+  attempts: number;
+  lastNote?: string;
+}
+
+const casesOf = (world: World<Inputs>, pods: readonly MisplacedPod[]): readonly Case[] =>
+  pods.filter(({ pod }) => !pod.meta.deleting).map((each) => ({ ...each, spared: whySpared(world, each.pod) }));
+
+/** The evictions of one controller. */
+export class Evictions {
+  readonly #context: StageContext;
+  readonly #events: EventRecorder;
+  readonly #stage: Stage;
+  /** By the pod's key, until the pod is gone. */
+  readonly #progress = new Map<string, Progress>();
+
+  constructor(context: StageContext, events: EventRecorder) {
+    this.#context = context;
+    this.#events = events;
+    this.#stage = new Stage('evict', context)
+      .add<readonly Case[]>({
+        kind: 'Pod',
+        ask: (world, key) => casesOf(world, [misplacedPod(world, key) ?? []].flat()),
+        calls: (cases) => cases.length > 0,
+        act: (key, cases) => this.#handle('Pod', key, cases),
+      })
+      .add<readonly Case[]>({
+        kind: 'IP',
+        skips: (facts) => !isFixedAddress(facts as IPFacts),
+        ask: (world, key) => casesOf(world, podsInTheWayOf(world, key)),
+        calls: (cases) => cases.length > 0,
+        act: (key, cases) => this.#handle('IP', key, cases),
+      });
+    context.feed.listen({
+      remove: (kind, key) => {
+        if (kind === 'Pod') this.#forget(key);
+      },
+    });
+  }
+
+  /** Begins to evict: this process leads. */
+  activate(): void {
+    this.#stage.activate();
+  }
+
+  /** Starts no more work. */
+  stop(): void {
+    this.#stage.stop();
+  }
+
+  async #handle(kind: 'Pod' | 'IP', key: string, cases: readonly Case[]): Promise<void> {
+    for (const { pod, cause, spared } of cases) {
+      const progress = this.#progressOf(pod);
+      const story = `The pod started just before ${cause}.`;
+      if (spared !== undefined) {
+        this.#tell(pod, 'MisplacedPod', `${story} Subnetes does not evict the pod, because ${spared}. Recreate it.`);
+        continue;
+      }
+      if (performance.now() >= progress.notBefore) await this.#evict(pod, story, progress);
+      if (Number.isFinite(progress.notBefore))
+        setTimeout(() => this.#stage.again(kind, key), Math.max(0, progress.notBefore - performance.now())).unref();
+    }
+  }
+
+  async #evict(pod: Inputs['Pod'], story: string, progress: Progress): Promise<void> {
+    const { client, line } = this.#context;
+    progress.notBefore = performance.now() + Math.min(1000 * 2 ** progress.attempts++, MAX_PAUSE_MS);
+    try {
+      await client.evict(pod.meta);
+      progress.notBefore = Number.POSITIVE_INFINITY;
+      this.#tell(pod, 'MisplacedPodEvicted', `${story} Subnetes evicted the pod, so that a new pod replaces it.`);
+    } catch (error) {
+      if (!(error instanceof KubeError)) throw error;
+      const byBudget = error.causes.some(({ reason }) => reason === 'DisruptionBudget');
+      // 500 is also the answer for a pod with two PodDisruptionBudgets. After other errors the pod is gone, or the next attempt may succeed.
+      if (!byBudget && ![400, 403, 422, 500].includes(error.status)) return;
+      if (this.#progress.get(keyOf(pod.meta)) !== progress) return;
+      line.put('EvictionRefusal', pod.meta.uid, { byBudget });
+      this.#tell(pod, 'MisplacedPod', `${story} The API server refuses to evict the pod: ${error.message}`);
+    }
+  }
+
+  #progressOf({ meta }: Inputs['Pod']): Progress {
+    const key = keyOf(meta);
+    const known = this.#progress.get(key);
+    if (known?.uid === meta.uid) return known;
+    this.#forget(key);
+    const progress = { uid: meta.uid, notBefore: performance.now() + FIRST_ATTEMPT_MS, attempts: 0 };
+    this.#progress.set(key, progress);
+    return progress;
+  }
+
+  #forget(key: string): void {
+    const progress = this.#progress.get(key);
+    if (progress) this.#context.line.remove('EvictionRefusal', progress.uid);
+    this.#progress.delete(key);
+  }
+
+  /** Records an event on a pod, unless the last one said the same. */
+  #tell({ meta }: Inputs['Pod'], reason: string, note: string): void {
+    const progress = this.#progress.get(keyOf(meta));
+    if (progress?.lastNote === note) return;
+    if (progress) progress.lastNote = note;
+    warnAbout(this.#events, 'Pod', meta, { reason, note });
+  }
+}

@@ -1,0 +1,21 @@
+/** The printer columns that show a list. The controller repeats each such list as plain text in `status.printed`, and the column reads it there. */
+import type { KindSchema, PrinterColumn } from './json-schema.ts';
+
+/** The place of a list in an object. */
+export type ListPlace = readonly [part: 'spec' | 'status', field: string];
+
+/** The list that a column shows; `undefined` if it shows a single value. */
+export function listOfColumn({ kind, schema }: KindSchema, { jsonPath }: PrinterColumn): ListPlace | undefined {
+  const [, part, field] = /^\.(spec|status)\.(\w+)$/.exec(jsonPath) ?? [];
+  if (part === undefined || field === undefined) return undefined;
+  if (schema.properties?.[part]?.properties?.[field]?.type !== 'array') return undefined;
+  if (!schema.properties.status?.properties?.printed)
+    throw new Error(`${kind}: the column ${jsonPath} shows a list. Add "printed" of common.schema.json to the status.`);
+  return [part === 'spec' ? 'spec' : 'status', field];
+}
+
+/** A column as the CustomResourceDefinition has it. */
+export function servedColumn(kind: KindSchema, column: PrinterColumn): PrinterColumn {
+  const list = listOfColumn(kind, column);
+  return list ? { ...column, jsonPath: `.status.printed.${list[1]}` } : column;
+}

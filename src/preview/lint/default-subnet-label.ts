@@ -1,0 +1,47 @@
+/** Advice about the label that keeps the pods of a namespace out of the default Subnet. */
+import { defaultSubnetLabel } from '../../api/group.ts';
+import { sourceKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { hasRequirements } from '../../model/kubernetes/selector.ts';
+import { firstNames } from '../../model/verdict.ts';
+import type { World } from '../../store/store.ts';
+import { isFenced } from '../../topology/addressing/claimed-namespaces.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { selectedNamespaces, servingNamespace } from '../../topology/addressing/subnet-selection.ts';
+import type { Severity } from './field-findings.ts';
+import type { ServingFinding } from './serving.ts';
+
+type LabelFinding = ServingFinding & { readonly severity: Severity };
+
+/** Suggests the label for the namespaces of a Subnet, and warns of a Namespace whose label has an unknown value. */
+export function defaultSubnetLabelFindings(world: World<Inputs>, object: ManifestObject): readonly LabelFinding[] {
+  const kind = sourceKind(object);
+  if (kind === 'Namespace') return unknownValue(labelOf(world, object.metadata.name));
+  return kind === 'Subnet' ? missingLabel(world, object.metadata.name) : [];
+}
+
+const labelOf = (world: World<Inputs>, namespace: string): string | undefined =>
+  world.get('Namespace', namespace)?.labels[defaultSubnetLabel];
+
+function unknownValue(value: string | undefined): readonly LabelFinding[] {
+  if (value === undefined || value === 'never' || value === 'allowed') return [];
+  const message = `${defaultSubnetLabel} has the value "${value}", which counts as never: pods wait for a Subnet that selects them. Write never or allowed.`;
+  return [{ severity: 'warning', code: 'UnknownLabelValue', field: 'metadata.labels', message }];
+}
+
+/** Only a Subnet of a private Vpc gets the note, and only the first Subnet of each namespace. */
+function missingLabel(world: World<Inputs>, name: string): readonly LabelFinding[] {
+  const { vpc, namespaceSelector } = world.get('Subnet', name)?.spec ?? {};
+  if (vpc === undefined || !hasRequirements(namespaceSelector) || world.derive(hasNodePorts, vpc)) return [];
+  const namespaces = selectedNamespaces(world, namespaceSelector).filter(
+    (namespace) =>
+      labelOf(world, namespace) === undefined &&
+      !world.derive(isFenced, namespace) &&
+      world.derive(servingNamespace, namespace)[0] === name,
+  );
+  if (namespaces.length === 0) return [];
+  const which = `${namespaces.length === 1 ? 'namespace' : 'namespaces'} ${firstNames(namespaces)}`;
+  const message = `pods that are created before this Subnet start in the default Vpc, and Helm, Argo CD and Flux create pods first. Give ${which} the label ${defaultSubnetLabel}: never, so that each pod waits until a Subnet selects it.`;
+  return [{ severity: 'note', code: 'CreationOrder', field: 'spec.namespaceSelector', message }];
+}

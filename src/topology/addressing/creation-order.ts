@@ -1,0 +1,126 @@
+/**
+ * Recognises pods that started just before the object that was meant for them. Helm, Argo CD and Flux all create workloads before custom
+ * resources, so such a pod has an address that only the order of creation chose.
+ *
+ * Only stored timestamps are compared, and never the present time. A restarted controller therefore reaches the same answer, and a pod that is
+ * created later can never qualify, which is why eviction cannot loop.
+ */
+
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { claimedAddresses, ipsByAddress, ipsByTarget, podsOfMachine, targetOf } from '../../model/indexes.ts';
+import { keyOf } from '../../model/meta.ts';
+import { equal } from '../../store/equal.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { refusesDefaultSubnet } from './default-subnet-label.ts';
+import { ipPhase, podKeyOf } from './ip.ts';
+import { configOf } from './join-network.ts';
+import { candidates } from './subnet-selection.ts';
+import { mayClaim } from './winner.ts';
+
+/** A pod counts as deployed together with an object if it was created at most this many seconds before the object. */
+const SECONDS_BEFORE = 120;
+
+/** A pod that is created this many seconds after an object can still miss it, because watches lag and the clocks of API servers differ. */
+const SECONDS_AFTER = 5;
+
+/** The time from which late objects count; `undefined` until the controller has recorded it. Objects from before an upgrade never count. */
+const countsFrom: Derivation<Inputs, string | undefined> = {
+  name: 'lateObjectsCountFrom',
+  compute(world) {
+    const config = configOf(world);
+    return config?.initialMisplacedPods && (config.misplacedPodsSince ?? '');
+  },
+};
+
+/** Whether something was created just before one of the times at which an object arrived. All times are RFC 3339. */
+export function isJustBefore(world: World<Inputs>, created: string, arrivals: readonly string[]): boolean {
+  const from = arrivals.length > 0 ? world.derive(countsFrom, '') : undefined;
+  if (from === undefined) return false;
+  return arrivals.some((arrival) => {
+    const seconds = (Date.parse(arrival) - Date.parse(created)) / 1000;
+    return arrival >= from && seconds <= SECONDS_BEFORE && seconds >= -SECONDS_AFTER;
+  });
+}
+
+/** The times at which a Subnet may have begun to select pods: its creation, its last edit, and the creation of its Vpc. */
+export const arrivalsOfSubnet: Derivation<Inputs, readonly string[]> = {
+  name: 'arrivalsOfSubnet',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    const vpc = subnet?.spec.vpc === undefined ? undefined : world.get('Vpc', subnet.spec.vpc);
+    return [subnet?.meta.created, subnet?.editedAt, vpc?.meta.created].filter((time) => time !== undefined);
+  },
+};
+
+/** Whether the controller chose the Subnet and the address of an IP. A user's IP keeps its pod where the user wants it. */
+export const isChosenByController = ({ made, keptFor }: IPFacts): boolean => made || keptFor !== undefined;
+
+/** When a pod got its place. A retained IP passes its place on to later pods, so the age of the IP counts then. */
+export const placedAt = (pod: Inputs['Pod'], ip: IPFacts): string => (ip.keptFor ? ip.meta.created : pod.meta.created);
+
+/** The Subnet that a pod would get for eth0 if it started now, if the pod's IP is in another one. A default Subnet is never the answer. */
+export function properSubnet(world: World<Inputs>, pod: Inputs['Pod'], ip: IPFacts): string | undefined {
+  if (!isChosenByController(ip) || ip.spec.interface !== mainInterface) return undefined;
+  const [first, ...others] = candidates(world, pod);
+  const proper = first === undefined || first === ip.spec.subnet ? undefined : world.get('Subnet', first);
+  if (!proper || proper.spec.default) return undefined;
+  if (!others.includes(ip.spec.subnet)) return first;
+  // The present Subnet selects the pod too. It is the right one if the preferred Subnet had no room, or only adds room for the same pods.
+  const { namespaceSelector, podSelector } = world.get('Subnet', ip.spec.subnet)!.spec;
+  const selectsTheSame =
+    equal(namespaceSelector, proper.spec.namespaceSelector) && equal(podSelector, proper.spec.podSelector);
+  return ip.overflowed || selectsTheSame ? undefined : first;
+}
+
+/** The {@link properSubnet} of a pod, if the pod started just before that Subnet. */
+export function lateSubnet(world: World<Inputs>, pod: Inputs['Pod'], ip: IPFacts): string | undefined {
+  const subnet = properSubnet(world, pod, ip);
+  if (subnet === undefined) return undefined;
+  return isJustBefore(world, placedAt(pod, ip), world.derive(arrivalsOfSubnet, subnet)) ? subnet : undefined;
+}
+
+/** Whether an IP is a user's fixed address for a pod or a virtual machine. */
+export const isFixedAddress = (ip: IPFacts): boolean =>
+  !isChosenByController(ip) &&
+  !ip.ownerless &&
+  !ip.spec.floating &&
+  (ip.spec.target?.kind === 'Pod' || ip.spec.target?.kind === 'VirtualMachine');
+
+/** The other IPs of its namespace that have the target or an address of an IP. */
+export function rivalsInNamespace(world: World<Inputs>, ip: IPFacts): readonly IPFacts[] {
+  const keys = [
+    ...world.list(ipsByTarget, targetOf(ip)),
+    ...claimedAddresses(ip).flatMap((address) => world.list(ipsByAddress, ip.spec.subnet, address)),
+  ];
+  return [...new Set(keys)]
+    .map((key) => world.get('IP', key)!)
+    .filter(({ meta }) => meta.namespace === ip.meta.namespace && meta.name !== ip.meta.name);
+}
+
+/** Whether a retained IP has an address that the next pod of its StatefulSet or virtual machine must not get. */
+export function retainsWrongAddress(world: World<Inputs>, ip: IPFacts): boolean {
+  const { keptFor, meta, spec } = ip;
+  if (!keptFor) return false;
+  const isInUse = world.derive(ipPhase, keyOf(meta)) === 'inUse';
+  // A running machine needs its address for migrations.
+  if (isInUse && keptFor.kind !== 'StatefulSet') return false;
+  const hasLateRival = rivalsInNamespace(world, ip).some(
+    (rival) =>
+      isFixedAddress(rival) &&
+      !rival.meta.deleting &&
+      isJustBefore(world, meta.created, [rival.meta.created]) &&
+      mayClaim(world, keyOf(rival.meta)),
+  );
+  if (hasLateRival || isInUse) return hasLateRival;
+  if (world.derive(refusesDefaultSubnet, meta.namespace) && world.get('Subnet', spec.subnet)?.spec.default) return true;
+  return nextPods(world, ip).some((pod) => lateSubnet(world, pod, ip) !== undefined);
+}
+
+/** The pods that would take over a retained IP that no pod uses. */
+function nextPods(world: World<Inputs>, ip: IPFacts): readonly Inputs['Pod'][] {
+  const { meta, spec } = ip;
+  const isMachine = spec.target?.kind === 'VirtualMachine';
+  const keys = isMachine ? world.list(podsOfMachine, `${meta.namespace}/${spec.target?.name}`) : [podKeyOf(ip)];
+  return keys.flatMap((key) => world.get('Pod', key) ?? []).filter(({ terminal }) => !terminal);
+}

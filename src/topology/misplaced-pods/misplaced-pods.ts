@@ -1,0 +1,130 @@
+/** Finds the running pods that lack something because they started just before a Subnet, a NetworkAttachment or a fixed address. */
+
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { attachmentsOfNamespace, targetOf } from '../../model/indexes.ts';
+import { keyOf } from '../../model/meta.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import {
+  arrivalsOfSubnet,
+  isChosenByController,
+  isFixedAddress,
+  isJustBefore,
+  lateSubnet,
+  placedAt,
+  properSubnet,
+  rivalsInNamespace,
+} from '../addressing/creation-order.ts';
+import { holdsPod, podKeyOf } from '../addressing/ip.ts';
+import { ipFinding, isSound } from '../addressing/ip-findings.ts';
+import { subnetRefusal } from '../addressing/ip-references.ts';
+import { podsInSubnets } from '../addressing/shares.ts';
+import { selectedNamespaces, servingNamespace } from '../addressing/subnet-selection.ts';
+import { missedAttachments } from '../attachments/attachments.ts';
+
+type Pod = Inputs['Pod'];
+
+/** A pod that would have another network if it started now. */
+export interface MisplacedPod {
+  readonly pod: Pod;
+  /** What came too late and what the pod lacks, as the end of the sentence "The pod started just before …". */
+  readonly cause: string;
+}
+
+/** The times at which a NetworkAttachment may have begun to give pods its interface. */
+const arrivalsOfAttachment = (
+  world: World<Inputs>,
+  { meta, editedAt, spec }: Inputs['NetworkAttachment'],
+): readonly string[] => [
+  meta.created,
+  ...(editedAt === undefined ? [] : [editedAt]),
+  ...(spec.subnet === undefined ? [] : world.derive(arrivalsOfSubnet, spec.subnet)),
+];
+
+/** The arrivals of all Subnets and NetworkAttachments of a namespace. Most pods are near none of them, and need no further look. */
+const arrivalsInNamespace: Derivation<Inputs, readonly string[]> = {
+  name: 'arrivalsInNamespace',
+  compute: (world, namespace) => [
+    ...new Set([
+      ...world.derive(servingNamespace, namespace).flatMap((name) => world.derive(arrivalsOfSubnet, name)),
+      ...world
+        .list(attachmentsOfNamespace, namespace)
+        .flatMap((key) => arrivalsOfAttachment(world, world.get('NetworkAttachment', key)!)),
+    ]),
+  ],
+};
+
+/** Whether a pod started just before a NetworkAttachment, and a new pod would get the interface instead of waiting for it. */
+export function isLateAttachment(world: World<Inputs>, pod: Pod, attachment: Inputs['NetworkAttachment']): boolean {
+  const { subnet, device } = attachment.spec;
+  if (subnet !== undefined && subnetRefusal(world, subnet, pod.meta.namespace)) return false;
+  if (device?.resource !== undefined && !pod.devices?.includes(device.resource)) return false;
+  return isJustBefore(world, pod.meta.created, arrivalsOfAttachment(world, attachment));
+}
+
+/** The pod of a key, if it started just before its Subnet or one of its NetworkAttachments. */
+export function misplacedPod(world: World<Inputs>, key: string): MisplacedPod | undefined {
+  const pod = world.get('Pod', key);
+  if (!pod || pod.hostNetwork || pod.terminal) return undefined;
+  const arrivals = world.derive(arrivalsInNamespace, pod.meta.namespace);
+  const mayRetain = pod.statefulSet !== undefined || pod.virtualMachine !== undefined;
+  if (arrivals.length === 0 || !(mayRetain || isJustBefore(world, pod.meta.created, arrivals))) return undefined;
+  const ip = world.get('IP', ipOfPod(world, pod.meta) ?? '');
+  if (!ip) return undefined;
+  const subnet = lateSubnet(world, pod, ip);
+  if (subnet !== undefined)
+    return { pod, cause: `Subnet ${subnet}, which selects it, and got an address of Subnet ${ip.spec.subnet}` };
+  const attachment = missedAttachments(world, pod).find((each) => isLateAttachment(world, pod, each));
+  if (!attachment) return undefined;
+  const { meta, spec } = attachment;
+  return { pod, cause: `NetworkAttachment ${meta.name}, which selects it, and lacks its ${spec.interface}` };
+}
+
+/**
+ * The pods that started just before a fixed address and keep it from being used: its target, which got another address, or a pod that got this
+ * address by chance. Only pods of the IP's own namespace count, so a tenant cannot have the pods of another tenant evicted.
+ */
+export function podsInTheWayOf(world: World<Inputs>, key: string): readonly MisplacedPod[] {
+  const fixed = world.get('IP', key);
+  if (!fixed || !isFixedAddress(fixed) || fixed.bound || fixed.meta.deleting) return [];
+  const finding = ipFinding(world, key);
+  const isTaken = finding?.reason === 'AddressTaken';
+  if (!isTaken && !isSound(world, key)) return [];
+  return rivalsInNamespace(world, fixed).flatMap((rival) => {
+    const hasTheAddress =
+      rival.spec.subnet === fixed.spec.subnet && rival.spec.addresses?.includes(finding?.value ?? '');
+    const isInTheWay = isTaken ? hasTheAddress : targetOf(rival) === targetOf(fixed);
+    if (!isInTheWay || !isChosenByController(rival) || !holdsPod(world, rival)) return [];
+    const pod = world.get('Pod', podKeyOf(rival))!;
+    const arrivals = [fixed.meta.created, ...(isTaken ? [] : world.derive(arrivalsOfSubnet, fixed.spec.subnet))];
+    if (!isJustBefore(world, placedAt(pod, rival), arrivals)) return [];
+    const lack = isTaken
+      ? `which asks for the pod's address ${finding.value}`
+      : 'which names it, and got another address';
+    return { pod, cause: `IP ${fixed.meta.name}, ${lack}` };
+  });
+}
+
+/** The pods that a Subnet selects and that run in another Vpc. */
+export interface PodsElsewhere {
+  /** Those that started just before the Subnet. */
+  readonly recent: readonly Pod[];
+  readonly older: readonly Pod[];
+}
+
+/** The pods that a Subnet selects and that run in another Vpc, sorted by key. */
+export function podsElsewhere(world: World<Inputs>, name: string): PodsElsewhere {
+  const own = world.get('Subnet', name)?.spec;
+  const isInOtherVpc = (subnet: string): boolean => world.get('Subnet', subnet)?.spec.vpc !== own?.vpc;
+  const pods = selectedNamespaces(world, own?.namespaceSelector)
+    .flatMap((namespace) => podsInSubnets(world, namespace, isInOtherVpc))
+    .sort((a, b) => (keyOf(a.meta) < keyOf(b.meta) ? -1 : 1));
+  const recent: Pod[] = [];
+  const older: Pod[] = [];
+  for (const pod of pods) {
+    const ip = world.get('IP', ipOfPod(world, pod.meta) ?? '');
+    if (!ip || properSubnet(world, pod, ip) !== name) continue;
+    (lateSubnet(world, pod, ip) === undefined ? older : recent).push(pod);
+  }
+  return { recent, older };
+}
