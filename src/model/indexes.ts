@@ -35,6 +35,10 @@ export const podsOfNamespace = indexName('Pod by namespace');
 export const addressedPodsOfNode = indexName('Pod with an address by node');
 /** Pods by the virtual machine that they run, `namespace/name`. */
 export const podsOfMachine = indexName('Pod by virtual machine');
+/** The IPs of a virtual machine's interfaces, by `namespace/name` of the machine. */
+export const ipsOfMachine = indexName('IP by virtual machine');
+/** The IPs of virtual machines that migrate, according to their status, by Subnet. */
+export const migratingIPs = indexName('migrating IP by Subnet');
 /** IPs by the Subnet that they name. */
 export const ipsOfSubnet = indexName('IP by Subnet');
 /** IPs by Subnet and namespace: one tenant's share of a Subnet. */
@@ -194,6 +198,17 @@ export const indexes: readonly Index<Inputs>[] = [
     name: restoredIPs,
     kind: 'IP',
     values: ({ backup, held, spec }: IPFacts) => (backup && !held.ipv4 && !held.ipv6 ? [spec.subnet] : []),
+  },
+  {
+    name: ipsOfMachine,
+    kind: 'IP',
+    values: ({ meta, spec: { target, floating } }: IPFacts) =>
+      target?.kind === 'VirtualMachine' && !floating ? [`${meta.namespace}/${target.name}`] : [],
+  },
+  {
+    name: migratingIPs,
+    kind: 'IP',
+    values: ({ movingTo, spec }: IPFacts) => (movingTo === undefined ? [] : [spec.subnet]),
   },
   { name: ipsOfSubnet, kind: 'IP', values: (ip: IPFacts) => [ip.spec.subnet] },
   {

@@ -1,12 +1,10 @@
 // Private Vpcs with everything that pods expect: Services of the cluster also where addresses overlap, and probes.
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { type CommandError, run } from '../../tools/command.ts';
-import { inCgroups, removeCgroup } from '../support/bed/cgroups.ts';
+import type { CommandError } from '../../tools/command.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { interfacesOf } from '../support/bed/cluster.ts';
 import { kernelDatapath } from '../support/bed/datapath.ts';
+import { type KubeletStandIn, startKubeletStandIn } from '../support/bed/kubelet-stand-in.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
@@ -210,8 +208,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
     const port = { left: 8080, right: 8081 } as const;
     /** Asks from the node as the kubelet does, and as any other process. */
     let kubelet: Runner;
-    let daemon: Daemon;
-    let group: string;
+    let standIn: KubeletStandIn;
     let pods: Readonly<Record<keyof typeof port, RunningPod>>;
 
     const probed = (name: string, number: number): unknown => ({
@@ -227,23 +224,8 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
 
     /** Starts what listens as the kubelet does, in a control group of its own. */
     const startKubelet = async (): Promise<void> => {
-      const unified = '/sys/fs/cgroup/unified';
-      group = join(existsSync(unified) ? unified : '/sys/fs/cgroup', `${cluster.bed.manifest.prefix}-kubelet`);
-      cluster.bed.manifest.recordCgroup(group);
-      mkdirSync(group);
-      // First the group, then the node's namespace, where /sys shows no groups.
-      const inside = (...command: readonly string[]) =>
-        inCgroups([group], ['ip', 'netns', 'exec', cluster.bed.node('n1').netns, ...command]);
-      daemon = await Daemon.start({
-        name: 'kubelet',
-        manifest: cluster.bed.manifest,
-        command: inside('socat', '-d', '-d', 'TCP-LISTEN:10250,fork,reuseaddr', 'EXEC:/bin/true'),
-        ready: { kind: 'line', pattern: /listening on/ },
-      });
-      kubelet = (program, args, options) => {
-        const [shell = '', ...rest] = inside(program, ...args);
-        return run(shell, rest, options);
-      };
+      standIn = await startKubeletStandIn(cluster, 'n1');
+      kubelet = standIn.from;
     };
 
     before(async () => {
@@ -315,8 +297,7 @@ while True: s.sendto(b'server', s.recvfrom(99)[1])`,
     });
 
     it('go on when the kubelet was restarted, and its control group made anew', async () => {
-      await daemon.kill();
-      await eventually('the old group is gone', 20, async () => removeCgroup(group));
+      await standIn.stop();
       await startKubelet();
       const { left } = pods;
       const answer = () => fetchTcp(kubelet, left.addresses[0] ?? '', port.left, 1);

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
+import { startLauncher } from '../support/bed/launcher-pods.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { ip, namespaceNamed, subnet } from '../support/expect/objects.ts';
@@ -26,32 +27,9 @@ describe('virtual machines', function () {
   let client: RunningPod;
   const talks: Conversation[] = [];
 
-  /** A pod that runs an instance of a machine. */
-  async function launch(
-    name: string,
-    node: string,
-    instance: string,
-    migration?: string,
-    owner = 'legacy',
-  ): Promise<RunningPod> {
-    const controller = { apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance', controller: true };
-    await cluster.bed.kube.api.call('POST', `/api/v1/namespaces/${namespace}/pods`, {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata: {
-        name,
-        namespace,
-        ownerReferences: [{ ...controller, name: owner, uid: instance }],
-        labels: {
-          'kubevirt.io': 'virt-launcher',
-          'vm.kubevirt.io/name': owner,
-          ...(migration ? { 'kubevirt.io/migrationJobUID': migration } : {}),
-        },
-      },
-      spec: { nodeName: node, containers: [{ name: 'compute', image: 'none' }], terminationGracePeriodSeconds: 0 },
-    });
-    return cluster.pod(name, namespace);
-  }
+  /** A pod that runs an instance of a machine, or takes it over from another node. */
+  const launch = (name: string, node: string, instance: string, from?: string, owner = 'legacy') =>
+    startLauncher(cluster, name, { namespace, node, instance, from, machine: owner });
   const shown = (path: string): Promise<string> =>
     cluster.kubectl('get', 'ips/legacy', '-n', namespace, '-o', `jsonpath={${path}}`);
   /** Waits until the controller knows an IP. A pod that it sees before that gets another address. */
@@ -108,7 +86,7 @@ describe('virtual machines', function () {
     try {
       // Each start has the gap, but few packets meet it.
       for (const attempt of [1, 2, 3, 4]) {
-        const target = await launch(`virt-launcher-legacy-try-${attempt}`, 'n2', 'first', `attempt-${attempt}`);
+        const target = await launch(`virt-launcher-legacy-try-${attempt}`, 'n2', 'first', 'n1');
         const { stdout } = await target.from('nstat', ['-asz', 'UdpNoPorts', 'Udp6NoPorts']);
         assert.match(stdout, /UdpNoPorts +0 .*Udp6NoPorts +0 /s);
         await cluster.deletePod(target.name, namespace);
@@ -123,7 +101,7 @@ describe('virtual machines', function () {
     await serveEcho(cluster.bed.manifest, machine.netns, port);
     for (const address of addresses)
       talks.push(await Conversation.start(`client to ${address}`, client.netns, address, port));
-    const target = await launch('virt-launcher-legacy-2', 'n2', 'first', 'a-migration');
+    const target = await launch('virt-launcher-legacy-2', 'n2', 'first', 'n1');
     assert.deepEqual([...target.addresses].sort(), addresses, 'both pods have the addresses of the machine');
     assert.equal(await shown('.status.node} {.status.migration.node'), 'n1 n2');
     for (const talk of talks) await talk.goesOn();
@@ -278,7 +256,7 @@ describe('virtual machines', function () {
       const guests = { desk, shop, home };
       await Promise.all(
         Object.entries(guests).map(async ([name, guest]) => {
-          const target = await launch(`${name}-2`, 'n2', name, 'a-migration', name);
+          const target = await launch(`${name}-2`, 'n2', name, 'n1', name);
           await VirtualMachine.prepare(target.netns);
           await guest.move(target.netns);
         }),

@@ -16,3 +16,18 @@ export function ipOfPod(
     .list(ipsByTarget, targetKey('Pod', namespace, name, networkInterface))
     .find((key) => world.get('IP', key)?.bound?.uid === uid);
 }
+
+/** The key of the IP that a pod has for eth0 while a virtual machine migrates to it. The IP is still bound to the machine's old pod. */
+export function ipMigratingTo(
+  world: World<Inputs>,
+  { namespace, name }: { readonly namespace: string; readonly name: string },
+): string | undefined {
+  return world.list(ipsByTarget, targetKey('Pod', namespace, name)).find((key) => {
+    const ip = world.get('IP', key);
+    return ip?.movingTo === name && ip.pod !== name;
+  });
+}
+
+/** Whether an IP is in use on a node: it is bound there, or its virtual machine migrates there. */
+export const isOnNode = (world: World<Inputs>, { meta, bound, movingTo }: Inputs['IP'], node: string): boolean =>
+  bound?.node === node || (movingTo !== undefined && world.get('Pod', `${meta.namespace}/${movingTo}`)?.node === node);

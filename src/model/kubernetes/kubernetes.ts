@@ -230,7 +230,7 @@ export function podFacts(pod: CoreObject): PodFacts {
   const containers = pod.spec?.containers ?? [];
   const all = [...containers, ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
   const statefulSet = statefulSetOf(pod.metadata);
-  const virtualMachine = virtualMachineOf(pod.metadata);
+  const virtualMachine = virtualMachineOf(pod);
   const workload = workloadOf(pod.metadata);
   const probePorts = probePortsOf(all);
   const ipv4 = podIPv4Of(pod);

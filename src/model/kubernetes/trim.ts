@@ -6,6 +6,7 @@ import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { bandwidthAnnotationsOf } from './bandwidth.ts';
 import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
+import { type LauncherFields, launcherFieldsOf } from './virtual-machines.ts';
 
 /** Owners of pods for which addresses are kept. */
 const keepers: ReadonlySet<string> = new Set(['StatefulSet', 'VirtualMachineInstance']);
@@ -19,10 +20,11 @@ export function trimmed(object: KubeObject): KubeObject {
   const podCIDR = podCidrOf(object as CoreObject);
   const podIP = podIPv4Of(object as CoreObject) ?? (spec?.hostNetwork ? undefined : status?.podIP);
   const hugePages = hugePagesOf(object as CoreObject);
+  const launcher = launcherFieldsOf(object as CoreObject);
   const small = {
     apiVersion,
     kind,
-    metadata: slight(object.metadata),
+    metadata: slight(object.metadata, launcher?.annotations),
     spec: {
       nodeName: spec?.nodeName,
       hostNetwork: spec?.hostNetwork,
@@ -41,12 +43,13 @@ export function trimmed(object: KubeObject): KubeObject {
       ...(hugePages.length > 0 ? { allocatable: Object.fromEntries(hugePages) } : {}),
       conditions: status?.conditions?.filter(({ type, reason }) => type === 'Ready' || reason === agentAwayReason),
       ...(podIP ? { podIP } : {}),
+      ...launcher?.status,
     },
   };
   return small;
 }
 
-function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
+function slight(metadata: KubeObject['metadata'], ofLauncher: LauncherFields['annotations']): KubeObject['metadata'] {
   const { name, namespace, uid, resourceVersion, generation, creationTimestamp, deletionTimestamp, labels } = metadata;
   // For a static pod the runtime knows another uid than the API server; this mark of the kubelet's joins them.
   const mirror = metadata.annotations?.[mirrorMark];
@@ -62,7 +65,7 @@ function slight(metadata: KubeObject['metadata']): KubeObject['metadata'] {
     creationTimestamp,
     deletionTimestamp,
     labels,
-    ...(annotations || bandwidth ? { annotations: { ...annotations, ...bandwidth } } : {}),
+    ...(annotations || bandwidth || ofLauncher ? { annotations: { ...annotations, ...bandwidth, ...ofLauncher } } : {}),
     ...(owners.length === 0 ? {} : { ownerReferences: owners }),
     ...(metadata.finalizers?.includes(orphanFinalizer) ? { finalizers: [orphanFinalizer] } : {}),
   };

@@ -2,6 +2,7 @@
 import type { ObjectMeta } from '../../api/index.ts';
 import type { KubeObject } from '../../kube/resource.ts';
 import { type Meta, metaOf } from '../meta.ts';
+import type { CoreObject } from './kubernetes-objects.ts';
 import { isOrphaning, orphanFinalizer } from './stateful-sets.ts';
 
 /** The machine that a pod runs. */
@@ -12,24 +13,62 @@ export interface VirtualMachineReference {
   readonly uid: string;
   /** Whether KubeVirt created the pod to take over the running machine from another node. It keeps this mark for its whole life. */
   readonly incoming?: true;
+  /** Of an incoming pod: KubeVirt has seen the guest run in it. */
+  readonly arrived?: true;
+  /** The container of the guest has exited. A sidecar can keep the pod running for ever. */
+  readonly exited?: true;
 }
 
 /** The label with which KubeVirt marks the pods that it migrates machines to. */
 const migrationLabel = 'kubevirt.io/migrationJobUID';
 
-/** The machine that a pod runs, by the pod's controller: templates can carry any label. */
-export function virtualMachineOf({ ownerReferences = [], labels }: Pick<ObjectMeta, 'ownerReferences' | 'labels'>) {
-  const found = ownerReferences.find(
+/** KubeVirt sets this annotation on an incoming pod for network plugins, as soon as the guest runs there. */
+const arrivalAnnotation = 'kubevirt.io/migration-target-ready-timestamp';
+/** The node that runs the guest. An incoming pod starts with the old node in this label. */
+const guestNodeLabel = 'kubevirt.io/nodeName';
+const guestContainer = 'compute';
+
+const instanceOf = ({ metadata }: CoreObject) =>
+  metadata.ownerReferences?.find(
     ({ apiVersion, kind }) => kind === 'VirtualMachineInstance' && apiVersion.startsWith('kubevirt.io/'),
   );
-  return (
-    found &&
-    ({
-      name: found.name,
-      uid: found.uid,
-      ...(labels?.[migrationLabel] ? { incoming: true } : {}),
-    } satisfies VirtualMachineReference)
-  );
+
+const hasGuestExited = ({ status }: CoreObject): boolean =>
+  status?.containerStatuses?.some(({ name, state }) => name === guestContainer && state?.terminated) === true;
+
+/** The machine that a pod runs, by the pod's controller: templates can carry any label. */
+export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | undefined {
+  const instance = instanceOf(pod);
+  if (!instance) return undefined;
+  const { labels = {}, annotations = {} } = pod.metadata;
+  const isIncoming = Boolean(labels[migrationLabel]);
+  const node = pod.spec?.nodeName;
+  const runsGuest = arrivalAnnotation in annotations || (node !== undefined && labels[guestNodeLabel] === node);
+  return {
+    name: instance.name,
+    uid: instance.uid,
+    ...(isIncoming ? { incoming: true } : {}),
+    ...(isIncoming && runsGuest ? { arrived: true } : {}),
+    ...(hasGuestExited(pod) ? { exited: true } : {}),
+  };
+}
+
+/** The fields that are read only of pods that run a machine. */
+export interface LauncherFields {
+  readonly annotations?: Readonly<Record<string, string>>;
+  readonly status?: CoreObject['status'];
+}
+
+/** What trimming must keep for {@link virtualMachineOf}; `undefined` for any other pod. */
+export function launcherFieldsOf(pod: CoreObject): LauncherFields | undefined {
+  if (!instanceOf(pod)) return undefined;
+  const arrival = pod.metadata.annotations?.[arrivalAnnotation];
+  return {
+    ...(arrival !== undefined && { annotations: { [arrivalAnnotation]: arrival } }),
+    ...(hasGuestExited(pod) && {
+      status: { containerStatuses: [{ name: guestContainer, state: { terminated: {} } }] },
+    }),
+  };
 }
 
 /** A VirtualMachine. */

@@ -12,7 +12,7 @@ import { configOf, hasNodePorts, joinNetworkOf } from '../../topology/addressing
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs, SandboxFacts } from '../facts.ts';
 import { nodeLinks } from '../node-links/node-links.ts';
-import { ipOfSandbox } from '../pods/sandbox-ip.ts';
+import { ipOfSandbox, isMigrationTarget } from '../pods/sandbox-ip.ts';
 import { type FloatingAddress, floatingOnNode } from './floating-addresses.ts';
 
 /** One family of what a node does; networks in text, sorted, none inside another. */
@@ -156,6 +156,8 @@ export interface PodFlows {
 
 /** The flows that end with a sandbox. */
 export function podFlows(world: World<AgentInputs>, node: string, sandbox: SandboxFacts): PodFlows {
+  // After a failed migration the machine runs on, and this node may forward connections to it.
+  if (isMigrationTarget(world, sandbox)) return { onNode: [] };
   const onNode = masqueradedAddresses(world, sandbox);
   const vpc = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '')?.spec.vpc;
   const link = world.derive(nodeLinks, node).find((each) => each.vpc === vpc && each.ports.length > 0);

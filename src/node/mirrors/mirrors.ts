@@ -17,6 +17,7 @@ import type { Owner } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { mirroringPermits, podPort } from '../../topology/mirrors/mirrors.ts';
 import type { AgentInputs } from '../facts.ts';
+import { isMigrationTarget } from '../pods/sandbox-ip.ts';
 
 /** Bytes: no pod sends larger packets, whatever the node's network carries. */
 export const mirrorMtu = 9216;
@@ -74,7 +75,9 @@ export const nodeMirror: Derivation<AgentInputs, NodeMirror | undefined> = {
         const id = `${namespace}/${facts.pod.name}`;
         const pod = world.get('Pod', id);
         // All its interfaces. A pod that was created again under the same name has others.
-        const lives = pod?.meta.uid === facts.pod.uid && world.derive(podPort, id) !== undefined;
+        const lives =
+          pod?.meta.uid === facts.pod.uid &&
+          (world.derive(podPort, id) !== undefined || isMigrationTarget(world, facts));
         return lives && selects(podSelector, pod.labels);
       })
       .map(({ sandbox, facts }) => ({ sandbox, device: facts.hostInterface }));

@@ -44,7 +44,7 @@ const familyOf = (text: string): Family => (text.includes(':') ? 'ipv6' : 'ipv4'
 const cidrsOf = ({ ipv4, ipv6 }: CableEnd): readonly string[] => [`${ipv4}/30`, `${ipv6}/126`];
 
 /** A route to each address of these ports. */
-const hostRoutes = (ports: readonly LinkedPort[], via: CableEnd, device: string): readonly Route[] =>
+const hostRoutes = (ports: readonly Pick<LinkedPort, 'address'>[], via: CableEnd, device: string): readonly Route[] =>
   [...new Set(ports.map(({ address }) => address))].map((address) => {
     const family = familyOf(address);
     return route({ to: `${address}/${family === 'ipv6' ? 128 : 32}`, via: via[family], device });
@@ -76,14 +76,14 @@ export function nodeLinkObjects(
 
 /** The objects of one service link. The node routes the offered ClusterIPs into it, and OVN chooses the endpoint. */
 function serviceLinkObjects(serviceLink: ServiceLink, isUserspace: boolean, shared: Table): readonly KernelObject[] {
-  const { vpc, devices, cable, end, offered } = serviceLink;
+  const { vpc, devices, cable, end, offered, probes } = serviceLink;
   return [
     ...wiredObjects(serviceLink, isUserspace, shared, {
       name: serviceLinkName(vpc),
       table: serviceTableOf(serviceLink),
       mac: end.mac,
       addresses: serviceLinkCidrs(end),
-      routes: hostRoutes(offered, serviceLinkRouter, insideDevices.vpc),
+      routes: hostRoutes([...offered, ...probes], serviceLinkRouter, insideDevices.vpc),
     }),
     ...hostRoutes(offered, cable.link, devices.cable),
   ];

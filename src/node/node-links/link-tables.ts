@@ -13,32 +13,43 @@ const families = ['ipv4', 'ipv6'] as const;
 /** What a packet to a Service or from the node may do in the namespace of a Vpc. Everything that leaves the namespace has its address. */
 export function vpcTableOf({ ports, probes }: NodeLink): Table {
   const { vpc, node } = insideDevices;
-  const probed = families.flatMap((family) => {
-    const own = probes.filter(({ address }) => familyOf(address) === family);
-    const elements = own.map(({ address, port, standIn }) => `${standIn} : ${address} . ${port}`);
-    return own.length === 0 ? [] : [`iifname "${node}" dnat ${ipOf(family)} to tcp dport map ${set(elements)}`];
-  });
   return table('vpc', [
     ...chain('forward', 'type filter hook forward priority filter; policy drop;', [
       'ct state { established, related } accept',
       ...acceptances(ports, vpc, node),
-      `iifname "${node}" oifname "${vpc}" ct status dnat accept`,
+      acceptProbes,
     ]),
-    ...chain('prerouting', 'type nat hook prerouting priority dstnat; policy accept;', probed),
+    ...probeChain(probes),
     ...commonChains,
   ]);
 }
 
-/** In the namespace of a service link, the node may open connections to the offered ports. The Vpc may only answer. */
-export function serviceTableOf({ offered }: ServiceLink): Table {
+/** In the namespace of a service link, the node may open connections to the offered and the probed ports. The Vpc may only answer. */
+export function serviceTableOf({ offered, probes }: ServiceLink): Table {
   const { vpc, node } = insideDevices;
   return table('vpc', [
     ...chain('forward', 'type filter hook forward priority filter; policy drop;', [
       'ct state { established, related } accept',
       ...acceptances(offered, node, vpc),
+      acceptProbes,
     ]),
+    ...probeChain(probes),
     ...commonChains,
   ]);
+}
+
+const acceptProbes = `iifname "${insideDevices.node}" oifname "${insideDevices.vpc}" ct status dnat accept`;
+
+/** Translates each stand-in port back to the pod's address and port. */
+function probeChain(probes: NodeLink['probes']): readonly string[] {
+  const rules = families.flatMap((family) => {
+    const own = probes.filter(({ address }) => familyOf(address) === family);
+    const elements = own.map(({ address, port, standIn }) => `${standIn} : ${address} . ${port}`);
+    return own.length === 0
+      ? []
+      : [`iifname "${insideDevices.node}" dnat ${ipOf(family)} to tcp dport map ${set(elements)}`];
+  });
+  return chain('prerouting', 'type nat hook prerouting priority dstnat; policy accept;', rules);
 }
 
 /** Rules that accept connections to these ports from one interface to another. */

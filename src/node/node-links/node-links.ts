@@ -9,7 +9,7 @@
  */
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
-import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { ipMigratingTo, ipOfPod, isOnNode } from '../../model/addressing/pod-ip.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
@@ -68,6 +68,8 @@ export interface ServiceLink extends Wiring {
   readonly end: LinkEnd;
   /** What the node may use. */
   readonly offered: readonly LinkedPort[];
+  /** Probed ports of virtual machines that are migrating to this node. */
+  readonly probes: readonly ProbedPort[];
 }
 
 /** A node link. */
@@ -105,7 +107,7 @@ const vpcsOfPods: Derivation<AgentInputs, readonly string[]> = {
   compute(world, node) {
     const subnets = world.all('IP').flatMap((key) => {
       const ip = world.get('IP', key);
-      return ip?.bound?.node === node ? [ip.spec.subnet] : [];
+      return ip && isOnNode(world, ip, node) ? [ip.spec.subnet] : [];
     });
     return [...new Set([...new Set(subnets)].flatMap((name) => world.get('Subnet', name)?.spec.vpc ?? []))].sort(
       compare,
@@ -147,7 +149,13 @@ const serviceLink: Derivation<AgentInputs, ServiceLink | undefined, [node: strin
     if (number === undefined || own === undefined) return undefined;
     // Services without endpoints may be offered by several Vpcs, and the node has one route for each.
     const services = offeredBy(world, vpc).filter((key) => world.derive(offeringVpcs, '').get(key) === vpc);
-    return { ...wiringOf(world, node, vpc, number), end: serviceLinkEnd(own), offered: portsOf(world, services) };
+    const probes = (world.derive(nodeProbes, node).byVpc.get(vpc) ?? []).filter(({ isRemote }) => isRemote);
+    return {
+      ...wiringOf(world, node, vpc, number),
+      probes,
+      end: serviceLinkEnd(own),
+      offered: portsOf(world, services),
+    };
   },
 };
 
@@ -263,6 +271,6 @@ export function vpcOfPod(
   world: World<AgentInputs>,
   pod: { readonly namespace: string; readonly name: string; readonly uid: string },
 ): string {
-  const ip = ipOfPod(world, pod);
+  const ip = ipOfPod(world, pod) ?? ipMigratingTo(world, pod);
   return world.get('Subnet', (ip && world.get('IP', ip)?.spec.subnet) ?? '')?.spec.vpc ?? '';
 }

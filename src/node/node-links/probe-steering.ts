@@ -6,7 +6,7 @@ import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { type AgentInputs, type KubeletGroup, local, type ProbeSteeringState } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
-import { type NodeLink, nodeLinks } from './node-links.ts';
+import { type NodeLink, nodeLinks, serviceLinks } from './node-links.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
 
@@ -22,11 +22,15 @@ export function probesKernel(
   const links = probedLinks(world, node);
   if (links.length === 0) return new Map();
   const kubelet = world.get('Kubelet', local);
-  return kubelet && new Map(kubelet.group ? [['table', [probesTableOf(links, kubelet.group)]]] : []);
+  const paths = [
+    ...links.map(({ cable, probes }) => ({ cable, probes: probes.filter(({ isRemote }) => !isRemote) })),
+    ...world.derive(serviceLinks, node),
+  ];
+  return kubelet && new Map(kubelet.group ? [['table', [probesTableOf(paths, kubelet.group)]]] : []);
 }
 
 /** The table for the probes of these links. */
-function probesTableOf(links: readonly NodeLink[], group: KubeletGroup): Table {
+function probesTableOf(links: readonly Pick<NodeLink, 'cable' | 'probes'>[], group: KubeletGroup): Table {
   const steered = families.flatMap((family) => {
     const elements = links.flatMap(({ cable, probes }) =>
       probes

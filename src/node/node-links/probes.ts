@@ -3,7 +3,7 @@
  * connections to the node link of the pod's Vpc, at a port that stands for the pod's address and port.
  */
 import { createHash } from 'node:crypto';
-import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
 import type { Derivation } from '../../store/store.ts';
@@ -17,6 +17,8 @@ export interface ProbedPort {
   readonly port: number;
   /** The port of the link that stands for it. */
   readonly standIn: number;
+  /** The pod's virtual machine still runs on another node, so the probe takes the service link. */
+  readonly isRemote?: true;
 }
 
 /** A pod that can't be probed, because another one has its address and port. */
@@ -68,7 +70,7 @@ export const nodeProbes: Derivation<AgentInputs, NodeProbes, [node: string]> = {
     const peers = world.derive(kubeletPeers, '');
     const pods = world.all('Pod').flatMap((key) => world.derive(probedPod, node, key) ?? []);
     const inOrder = [...pods.filter(({ isLinked }) => !isLinked), ...pods.filter(({ isLinked }) => isLinked)];
-    for (const { key, vpc, isLinked, addresses, ports } of inOrder) {
+    for (const { key, vpc, isLinked, isRemote, addresses, ports } of inOrder) {
       for (const address of addresses.filter((each) => !peers.has(each))) {
         for (const port of ports) {
           const socket = `${address} ${port}`;
@@ -81,7 +83,7 @@ export const nodeProbes: Derivation<AgentInputs, NodeProbes, [node: string]> = {
           if (!isLinked) continue;
           const list = byVpc.get(vpc) ?? [];
           const standIn = given[standInKey(vpc, address, port)] ?? standInOf(socket, list, reserved);
-          byVpc.set(vpc, [...list, { address, port, standIn }]);
+          byVpc.set(vpc, [...list, { address, port, standIn, ...(isRemote && { isRemote }) }]);
         }
       }
     }
@@ -96,6 +98,7 @@ interface ProbedPod {
   readonly vpc: string;
   /** Whether the node reaches it through the node link of its Vpc only. */
   readonly isLinked: boolean;
+  readonly isRemote: boolean;
   readonly addresses: readonly string[];
   readonly ports: readonly number[];
 }
@@ -105,12 +108,20 @@ const probedPod: Derivation<Inputs, ProbedPod | undefined, [node: string, pod: s
   compute(world, node, key) {
     const pod = world.get('Pod', key);
     if (pod?.node !== node || pod.hostNetwork || pod.terminal || !pod.probePorts) return undefined;
-    const ipKey = ipOfPod(world, pod.meta);
+    const migrating = pod.virtualMachine && ipMigratingTo(world, pod.meta);
+    const ipKey = migrating ?? ipOfPod(world, pod.meta);
     const ip = ipKey === undefined ? undefined : world.get('IP', ipKey);
     const vpc = ip && world.get('Subnet', ip.spec.subnet)?.spec.vpc;
     if (!ip || vpc === undefined) return undefined;
     const isLinked = !world.derive(hasNodePorts, vpc);
-    return { key, vpc, isLinked, addresses: claimedAddresses(ip), ports: pod.probePorts };
+    return {
+      key,
+      vpc,
+      isLinked,
+      isRemote: migrating !== undefined,
+      addresses: claimedAddresses(ip),
+      ports: pod.probePorts,
+    };
   },
 };
 

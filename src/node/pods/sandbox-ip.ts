@@ -1,8 +1,6 @@
 /** The IP of a pod's interface on this node: what leads from the interface to its Subnet and Vpc. */
 import type { IPFacts } from '../../model/facts.ts';
-import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import type { Key, World } from '../../store/store.ts';
-import { portOf } from '../../topology/addressing/ip.ts';
 import type { AgentInputs, SandboxFacts } from '../facts.ts';
 
 /** The key of a sandbox's IP: the port has its name. */
@@ -12,12 +10,8 @@ export const ipOfSandbox = ({ pod, port }: Pick<SandboxFacts, 'pod' | 'port'>): 
 /** The IP of a sandbox; `undefined` while it is not known. */
 export function ipBehindSandbox(world: World<AgentInputs>, key: Key): IPFacts | undefined {
   const sandbox = world.get('Sandbox', key);
-  if (!sandbox) return undefined;
-  const { namespace, name } = sandbox.pod;
-  return world
-    .list(ipsByTarget, targetKey('Pod', namespace, name, sandbox.ifname))
-    .map((each) => world.get('IP', each))
-    .find((each) => each !== undefined && portOf(each) === sandbox.port);
+  // Not by the interface's name: Multus may have chosen another one than the IP has.
+  return sandbox && world.get('IP', ipOfSandbox(sandbox));
 }
 
 /** Whether a virtual machine that runs in another pod is moving to a sandbox. */

@@ -1,6 +1,7 @@
 /**
  * The service link of a private Vpc, through which nodes use the Services in `spec.servicesForNodes`. The node link can't do that: it has the same
  * address on every node, so a pod's answer would end on the pod's own node. Here each node has its own port and address.
+ * For the same reason, a node uses this link to probe a virtual machine that is migrating to it.
  */
 import { createHash } from 'node:crypto';
 import type { Inputs } from '../../model/facts.ts';
@@ -11,15 +12,19 @@ import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
 import { hasNodePorts } from './join-network.ts';
+import { remoteProbers } from './migration-probes.ts';
 
 /** The addresses of the IPv4 range without network, router and broadcast. */
 const mostNodes = 8189;
+
+const listsServices = (world: World<Inputs>, vpc: string): boolean =>
+  (world.get('Vpc', vpc)?.spec.servicesForNodes ?? []).length > 0;
 
 /** Whether a Vpc has a service link. Nodes reach the Services of an attached Vpc without one. */
 export const hasServiceLink: Derivation<Inputs, boolean> = {
   name: 'hasServiceLink',
   compute: (world, vpc) =>
-    (world.get('Vpc', vpc)?.spec.servicesForNodes ?? []).length > 0 && !world.derive(hasNodePorts, vpc),
+    !world.derive(hasNodePorts, vpc) && (listsServices(world, vpc) || world.derive(remoteProbers, vpc).length > 0),
 };
 
 /** The ranges of a Vpc's service link, in text; none without one. */
@@ -61,11 +66,15 @@ export const storedNodeNumber: Derivation<Inputs, number | undefined> = {
 export const nodeNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
   name: 'nodeNumbers',
   compute(world) {
-    if (!world.all('Vpc').some((vpc) => world.derive(hasServiceLink, vpc))) return new Map();
+    const vpcs = world.all('Vpc').filter((vpc) => world.derive(hasServiceLink, vpc));
+    // A migration must not cost a status write for every node.
+    const nodes = vpcs.some((vpc) => listsServices(world, vpc))
+      ? world.all('NodeNetwork')
+      : [...new Set(vpcs.flatMap((vpc) => world.derive(remoteProbers, vpc)))];
     return numbersOf(
       mostNodes,
       (name) => createHash('sha256').update(name).digest().readUInt32BE(0),
-      world.all('NodeNetwork').map((name) => ({ meta: { name }, link: world.derive(storedNodeNumber, name) })),
+      nodes.map((name) => ({ meta: { name }, link: world.derive(storedNodeNumber, name) })),
     );
   },
 };
@@ -76,8 +85,9 @@ export const serviceLinkPorts: Derivation<Inputs, ReadonlyMap<string, LinkEnd>> 
   compute(world, vpc) {
     if (!world.derive(hasServiceLink, vpc)) return new Map();
     const numbers = world.derive(nodeNumbers, '');
+    const nodes = listsServices(world, vpc) ? world.all('Node') : world.derive(remoteProbers, vpc);
     return new Map(
-      world.all('Node').flatMap((node) => {
+      nodes.flatMap((node) => {
         const number = numbers.get(node);
         return number === undefined ? [] : [[node, serviceLinkEnd(number)] as const];
       }),

@@ -3,7 +3,7 @@
  * EndpointSlices. Everything that reads slices then agrees: load balancers, agents, cluster DNS and ingress controllers.
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { attachmentsOfService, claimedAddresses } from '../../model/indexes.ts';
+import { attachmentsOfService, claimedAddresses, podsOfMachine } from '../../model/indexes.ts';
 import {
   endpointSliceFacts,
   ownSliceLabels,
@@ -82,11 +82,19 @@ export const slicesToWrite: Derivation<Inputs, readonly OwnSlice[]> = {
       .map((each) => world.get('IP', each)!)
       .flatMap((ip) => {
         const pod = world.get('Pod', presentPodKey(world, ip));
-        return pod ? [{ ip, pod }] : [];
+        return pod ? [{ ip, pod: withMachineReadiness(world, pod) }] : [];
       });
     return service.families.flatMap((family) => slicesOf(service, family, interfaces));
   },
 };
+
+/** KubeVirt lets a migrated machine's new pod become ready a moment after the move. Until then, the readiness of its old pod counts. */
+function withMachineReadiness(world: World<Inputs>, pod: PodFacts): PodFacts {
+  const { meta, virtualMachine } = pod;
+  if (pod.ready || !virtualMachine?.incoming) return pod;
+  const pods = world.list(podsOfMachine, `${meta.namespace}/${virtualMachine.name}`);
+  return { ...pod, ready: pods.some((key) => world.get('Pod', key)?.ready) };
+}
 
 /** All endpoints of a slice have the same ports, and pods may give one name different numbers. */
 function slicesOf(

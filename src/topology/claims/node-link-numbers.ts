@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Inputs } from '../../model/facts.ts';
+import { migratingIPs, subnetsOfVpc } from '../../model/indexes.ts';
 import { serviceLinkName } from '../../model/port-names.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Derivation } from '../../store/store.ts';
@@ -9,6 +10,12 @@ import { numbersOf } from './numbers.ts';
 
 /** How many cables fit into their network: a /30 each. */
 const mostCables = 4096;
+
+/** A Vpc may need a service link for the probes of a migrating machine. */
+const migratesMachines: Derivation<Inputs, boolean> = {
+  name: 'migratesMachines',
+  compute: (world, vpc) => world.list(subnetsOfVpc, vpc).some((subnet) => world.count(migratingIPs, subnet) > 0),
+};
 
 const nodeLinkNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
   name: 'nodeLinkNumbers',
@@ -20,7 +27,7 @@ const nodeLinkNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
     return numbersOf(mostCables, (name) => createHash('sha256').update(name).digest().readUInt32BE(0), [
       ...vpcs,
       ...vpcs
-        .filter(({ spec }) => spec.servicesForNodes?.length)
+        .filter(({ meta, spec }) => spec.servicesForNodes?.length || world.derive(migratesMachines, meta.name))
         .map(({ meta, serviceLink }) => ({ meta: { name: serviceLinkName(meta.name) }, link: serviceLink })),
     ]);
   },

@@ -87,9 +87,14 @@ export class VirtualMachine {
 
   /** Moves the running machine: it vanishes in one pod, appears in the other, and announces itself. */
   async move(to: string): Promise<void> {
+    await this.moveSilently(to);
+    await this.from('/usr/bin/python3', ['-c', announcement]);
+  }
+
+  /** Moves the machine as the network sees it with masquerade and passt: no announcement leaves the pod. */
+  async moveSilently(to: string): Promise<void> {
     await run('ip', ['-n', this.netns, 'link', 'delete', 'eth0']);
     await this.connect(to);
-    await this.from('/usr/bin/python3', ['-c', announcement]);
   }
 
   /** Gets an address by DHCP. */

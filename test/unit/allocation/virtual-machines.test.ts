@@ -6,6 +6,7 @@ import { newIP } from '../../../src/allocation/new-ip.ts';
 import { labels } from '../../../src/api/index.ts';
 import { report } from '../../../src/kinds/ip/report.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
+import { trimmed } from '../../../src/model/kubernetes/trim.ts';
 import { trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { machineOf } from '../../../src/topology/addressing/virtual-machines.ts';
@@ -58,6 +59,37 @@ describe('the IP of a virtual machine', () => {
     assert.equal(needs('p2', ended(launcher('p1', 'n1', 'i1')), next, ip(onFirst)), 'bind');
     const { world } = storeOf([...small, ended(launcher('p1', 'n1', 'i1')), next, ip(onFirst)]);
     assert.equal(ipStep(world, 't/m'), 'none', 'and is not released in between');
+  });
+
+  const arrived = { ...incoming, annotations: { 'kubevirt.io/migration-target-ready-timestamp': 'now' } };
+  const chassisOf = (...objects: readonly AnyObject[]) => {
+    const watched = objects.map((each) => (each.kind === 'Pod' ? (trimmed(each as never) as AnyObject) : each));
+    const [port] = translate(storeOf([...small, ...watched]), 'IP', 't/m').output.rows;
+    return (port!.columns.options as Map<string, string>).get('requested-chassis');
+  };
+
+  it('follows as soon as KubeVirt reports the move, by annotation or by label', () => {
+    const onNode = (name: string) => ({ labels: { ...incoming.labels, 'kubevirt.io/nodeName': name } });
+    const world = (marks: object) => [launcher('p1', 'n1', 'i1'), launcher('p2', 'n2', 'i1', marks), ip(onFirst)];
+    assert.equal(chassisOf(...world(onNode('n1'))), 'n1,n2');
+    for (const marks of [arrived, onNode('n2')]) {
+      assert.equal(chassisOf(...world(marks)), 'n2');
+      assert.equal(needs('p2', ...world(marks)), 'bind');
+    }
+  });
+
+  it('does not return to the target of an earlier migration', () => {
+    const onSecond = ip({ uid: 'uid-of-t-p2', node: 'n2', pod: 'p2' });
+    const world = [launcher('p1', 'n1', 'i1', arrived), launcher('p2', 'n2', 'i1', arrived), onSecond];
+    assert.equal(chassisOf(...world), 'n2');
+    assert.equal(needs('p1', ...world), 'nothing');
+  });
+
+  it('forgets the target of a failed migration that a sidecar keeps running', () => {
+    const status = { phase: 'Running', containerStatuses: [{ name: 'compute', state: { terminated: {} } }] };
+    const failed = { ...launcher('p2', 'n2', 'i1', incoming), status };
+    assert.equal(chassisOf(launcher('p1', 'n1', 'i1'), failed, ip(onFirst)), 'n1');
+    assert.equal(needs('p2', failed, ip()), 'nothing');
   });
 
   it('waits for the former pod of a machine that starts again', () => {

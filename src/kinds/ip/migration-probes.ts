@@ -1,0 +1,40 @@
+/** Policies never block a pod's own node. While a machine migrates, that also holds for the probes of the node that it moves to. */
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { podSwitchOf } from '../../northbound/pod-switch.ts';
+import { aclPlaces } from '../../northbound/priorities.ts';
+import { ipOf, type Northbound, row } from '../../northbound/rows.ts';
+import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { portOf } from '../../topology/addressing/ip.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { remoteProberOf } from '../../topology/addressing/migration-probes.ts';
+import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
+
+/** The ACL that admits the new node at the probed ports; no row at other times. */
+export function migrationProbeRows(
+  context: Northbound,
+  world: World<Inputs>,
+  key: string,
+  ip: IPFacts,
+  vpc: string | undefined,
+): readonly Row[] {
+  const prober = remoteProberOf(world, ip);
+  if (!prober || vpc === undefined) return [];
+  const sources = sourceAddresses(world, prober.node, vpc)
+    .flatMap((text) => parseAddress(text) ?? [])
+    .map((address) => `${ipOf(address.family)}.src == ${formatAddress(address)}`);
+  if (sources.length === 0) return [];
+  const match = `outport == "${portOf(ip)}" && (${sources.join(' || ')}) && tcp.dst == {${prober.ports.join(', ')}}`;
+  // On a switch with policies, OVN tracks the connections that `allow` admits. Any other switch stays stateless.
+  const columns = { ...aclPlaces.own, direction: 'to-lport', match, action: 'allow' };
+  return [row(context, 'ACL', `IP/${key}`, 'migration-probes', columns, podSwitchOf(context, world, ip.spec.subnet))];
+}
+
+/** The addresses with which a node's own connections arrive in a Vpc. */
+function sourceAddresses(world: World<Inputs>, node: string, vpc: string): readonly string[] {
+  if (world.derive(hasNodePorts, vpc))
+    return world.get('NodeNetwork', node)?.attachments.find((each) => each.vpc === vpc)?.addresses ?? [];
+  const end = world.derive(serviceLinkPorts, vpc).get(node);
+  return end ? [end.ipv4, end.ipv6] : [];
+}

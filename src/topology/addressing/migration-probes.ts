@@ -1,0 +1,34 @@
+/**
+ * During a live migration, the kubelet of the new node already probes the machine, which still runs on the old node. A failed liveness probe
+ * would kill the new pod, and with it the migration.
+ */
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { migratingIPs, subnetsOfVpc } from '../../model/indexes.ts';
+import { compare } from '../../model/precedence.ts';
+import type { Derivation, World } from '../../store/store.ts';
+
+/** A node whose kubelet probes a machine on another node. */
+export interface RemoteProber {
+  readonly node: string;
+  readonly ports: readonly number[];
+}
+
+/** Who probes an IP from another node. This follows the IP's status, so that the controller and that node's agent agree. */
+export function remoteProberOf(world: World<Inputs>, { meta, spec, movingTo }: IPFacts): RemoteProber | undefined {
+  if (movingTo === undefined || spec.interface !== mainInterface) return undefined;
+  const pod = world.get('Pod', `${meta.namespace}/${movingTo}`);
+  return pod?.probePorts && { node: pod.node, ports: pod.probePorts };
+}
+
+/** The nodes that probe migrating machines of a Vpc, sorted. */
+export const remoteProbers: Derivation<Inputs, readonly string[], [vpc: string]> = {
+  name: 'remoteProbers',
+  compute(world, vpc) {
+    const nodes = world
+      .list(subnetsOfVpc, vpc)
+      .flatMap((subnet) => world.list(migratingIPs, subnet))
+      .flatMap((key) => remoteProberOf(world, world.get('IP', key)!)?.node ?? []);
+    return [...new Set(nodes)].sort(compare);
+  },
+};

@@ -1,0 +1,136 @@
+import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { type KubeletStandIn, startKubeletStandIn } from '../support/bed/kubelet-stand-in.ts';
+import { reportArrival, startLauncher } from '../support/bed/launcher-pods.ts';
+import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
+import { assertBlocked, tcp } from '../support/packets/blocked.ts';
+import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
+import { VirtualMachine } from '../support/packets/virtual-machine.ts';
+
+const mac = '0a:00:00:00:00:51';
+const ports = { probed: 8080, open: 8081, echo: 7007 };
+
+describe('a live migration', function () {
+  this.timeout(240_000);
+  let cluster: Cluster;
+  let kubelet: KubeletStandIn;
+
+  before(async () => {
+    cluster = await borrowCluster();
+    kubelet = await startKubeletStandIn(cluster, 'n2');
+  });
+  after(async () => {
+    await kubelet?.stop();
+    await returnCluster();
+  });
+
+  const answers = (from: Runner, addresses: readonly string[], port: number) =>
+    Promise.all(
+      addresses.map((address) =>
+        eventually(
+          `${address} answers at ${port}`,
+          30,
+          async () => (await fetchTcp(from, address, port, 1)) === 'guest\n',
+        ),
+      ),
+    );
+
+  for (const { namespace, vpcName, net } of [
+    { namespace: 'moving-private', vpcName: 'moving', net: 81 },
+    { namespace: 'moving-attached', vpcName: 'default', net: 82 },
+  ])
+    describe(`in Vpc ${vpcName}, under a policy`, () => {
+      const addresses = [`10.${net}.0.50`, `fd00:${net}::50`];
+      const talks: Conversation[] = [];
+      let guest: VirtualMachine;
+      let client: RunningPod;
+      let target: RunningPod;
+
+      async function launch(name: string, node: string, from?: string): Promise<RunningPod> {
+        const options = { namespace, node, from, machine: 'db', instance: 'first', probePort: ports.probed };
+        const pod = await startLauncher(cluster, name, options);
+        await VirtualMachine.prepare(pod.netns);
+        return pod;
+      }
+      const shown = (object: string, path: string) =>
+        cluster.kubectl('get', object, '-n', namespace, '-o', `jsonpath={${path}}`);
+      const isOnlyIn = (pod: string) =>
+        eventually(
+          `the IP is in ${pod} alone`,
+          30,
+          async () => (await shown('ips/db', '.status.pod}{.status.migration')) === pod,
+        );
+      async function serviceTo(name: string, port: number, pods: readonly RunningPod[]): Promise<readonly string[]> {
+        await cluster.apply(service(name, namespace, [{ port }]), ...endpointSlices(name, namespace, [{ port }], pods));
+        return (await shown(`service/${name}`, '.spec.clusterIPs[*]')).split(' ');
+      }
+
+      before(async () => {
+        const { manifest } = cluster.bed;
+        await cluster.namespaces(namespace);
+        await cluster.apply(
+          ...(vpcName === 'default' ? [] : [vpc(vpcName)]),
+          subnet(namespace, vpcName, [`10.${net}.0.0/24`, `fd00:${net}::/64`], namespaceNamed(namespace)),
+          ip('db', namespace, namespace, { addresses, mac, target: { kind: 'VirtualMachine', name: 'db' } }),
+          {
+            apiVersion: 'networking.k8s.io/v1',
+            kind: 'NetworkPolicy',
+            metadata: { name: 'db', namespace },
+            spec: {
+              podSelector: { matchLabels: { 'vm.kubevirt.io/name': 'db' } },
+              ingress: [{ ports: [{ port: ports.open }, { port: ports.echo }] }],
+            },
+          },
+        );
+        await cluster.wait('ips.subnetes.io/db', 'condition=Programmed', 30, '-n', namespace);
+        client = await cluster.runPod('client', { namespace, node: 'n1' });
+        guest = await VirtualMachine.create(manifest, `db${net}`, mac);
+        await guest.connect((await launch('db-1', 'n1')).netns);
+        await guest.configure([`${addresses[0]}/24`, `${addresses[1]}/64`], [`10.${net}.0.1`, `fd00:${net}::1`]);
+        for (const port of [ports.probed, ports.open]) await serveTcp(manifest, guest.netns, port, 'guest');
+        await serveEcho(manifest, guest.netns, ports.echo);
+        for (const address of addresses)
+          talks.push(await Conversation.start(`to ${address}`, client.netns, address, ports.echo));
+        target = await launch('db-2', 'n2', 'n1');
+      });
+      after(async () => {
+        for (const talk of talks) await talk.stop();
+      });
+
+      it('lets the new node probe the machine before it has moved', async () => {
+        await answers(kubelet.from, addresses, ports.probed);
+        await assertBlocked(
+          'a pod',
+          tcp(client.from, addresses[0], ports.probed),
+          tcp(client.from, addresses[0], ports.open),
+        );
+      });
+
+      it('serves a Service whose slice lists only the new pod', async () => {
+        await answers(client.from, await serviceTo('db', ports.open, [target]), ports.open);
+      });
+
+      it('opens the new port without an announcement, while the old pod stays', async () => {
+        await guest.moveSilently(target.netns);
+        await reportArrival(cluster, target);
+        await isOnlyIn('db-2');
+        for (const talk of talks) await talk.goesOn();
+        await answers(kubelet.from, addresses, ports.probed);
+      });
+
+      it('moves back, although the target of the first migration stays', async () => {
+        await cluster.deletePod('db-1', namespace);
+        const third = await launch('db-3', 'n1', 'n2');
+        await guest.move(third.netns);
+        await reportArrival(cluster, third);
+        await isOnlyIn('db-3');
+        for (const talk of talks) await talk.goesOn();
+        await eventually(
+          'the link for probes is gone',
+          30,
+          async () => (await shown(`vpcs.subnetes.io/${vpcName}`, '.status.serviceLink')) === '',
+        );
+      });
+    });
+});

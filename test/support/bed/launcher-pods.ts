@@ -1,0 +1,46 @@
+// The pods of a virtual machine, with the owners, labels and annotations that KubeVirt 1.9 gives them.
+import type { Cluster, RunningPod } from './cluster.ts';
+
+export interface LauncherOptions {
+  readonly namespace: string;
+  readonly node: string;
+  readonly machine: string;
+  /** The uid of the VirtualMachineInstance. */
+  readonly instance: string;
+  /** For the target of a migration: the node on which the machine runs. */
+  readonly from?: string | undefined;
+  readonly probePort?: number;
+  readonly annotations?: Readonly<Record<string, string>>;
+}
+
+export async function startLauncher(cluster: Cluster, name: string, options: LauncherOptions): Promise<RunningPod> {
+  const { namespace, node, machine, instance, from, probePort, annotations } = options;
+  const owner = { apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance', name: machine, uid: instance };
+  const labels = {
+    'kubevirt.io': 'virt-launcher',
+    'vm.kubevirt.io/name': machine,
+    'kubevirt.io/nodeName': from ?? node,
+    ...(from && { 'kubevirt.io/migrationJobUID': name }),
+  };
+  const probe = probePort && { livenessProbe: { tcpSocket: { port: probePort } } };
+  await cluster.bed.kube.api.call('POST', `/api/v1/namespaces/${namespace}/pods`, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace, labels, annotations, ownerReferences: [{ ...owner, controller: true }] },
+    spec: {
+      nodeName: node,
+      hostname: machine,
+      containers: [{ name: 'compute', image: 'none', ...probe }],
+      terminationGracePeriodSeconds: 0,
+    },
+  });
+  return cluster.pod(name, namespace);
+}
+
+/** Marks the target of a migration as KubeVirt does when the guest runs there. The old pod stays, as one with a hook sidecar does. */
+export async function reportArrival(cluster: Cluster, { name, namespace }: RunningPod): Promise<void> {
+  const annotations = { 'kubevirt.io/migration-target-ready-timestamp': new Date().toISOString() };
+  await cluster.bed.kube.api.call('PATCH', `/api/v1/namespaces/${namespace}/pods/${name}`, {
+    metadata: { annotations },
+  });
+}
