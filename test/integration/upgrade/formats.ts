@@ -72,6 +72,12 @@ export const formats: readonly Format[] = [
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
     },
   },
+  {
+    number: 4,
+    installation: 'e517ee40-4598-42e0-964f-62d9a5e73dc8',
+    moreObjects: [],
+    changes: {},
+  },
 ];
 
 const fileOf = ({ number }: Format, name: string): URL => new URL(`format-${number}/${name}`, import.meta.url);
