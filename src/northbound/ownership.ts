@@ -58,6 +58,7 @@ export const northbound: Ownership = {
         'external_ids',
       ],
       optionalBooleans: ['enabled'],
+      weaklyReferenced: true,
       // Otherwise ovn-northd writes it, sees its own change, and computes everything again. For a pod, `up` means that it is connected.
       atInsertion: ({ type }) => (type === 'router' ? { up: true } : undefined),
       parent: { table: 'Logical_Switch', column: 'ports' },
@@ -100,6 +101,7 @@ export const northbound: Ownership = {
     },
     Load_Balancer: {
       ours: ['name', 'protocol', 'vips', 'selection_fields', 'options', 'external_ids'],
+      weaklyReferenced: true,
     },
     Load_Balancer_Group: {
       ours: ['name'],

@@ -139,6 +139,7 @@ function* rowChanges(context: Context, touch: Touch): Generator<Change> {
       }
     }
     yield* parentElement(context, desired.row, desired.owner, rules);
+    if (rules.weaklyReferenced) yield* lostReferences(context, desired.row, desired.owner);
     return;
   }
   if (desired && present && touch.whole) {
@@ -302,6 +303,19 @@ function* parentElement({ assembly, replica }: Context, row: Row, owner: Owner, 
   if (!parent && assembly.row(row.parent)) return;
   if (!holds(parent?.[column], row.uuid))
     yield { kind: 'add', owner, table, uuid: row.parent, column, element: row.uuid };
+}
+
+/**
+ * Restores the references to a row that is inserted again, such as a port's membership of port groups. The server dropped these weak
+ * references together with the former row, and their owners have not changed since, so nothing else would write them.
+ */
+function* lostReferences({ assembly, replica }: Context, { uuid, parent }: Row, owner: Owner): Generator<Change> {
+  for (const { table, row, column, element } of assembly.contributionsOf(uuid)) {
+    const holder = row === parent ? undefined : replica.get(table, row);
+    const isComparedAnyway = assembly.touched.get(row)?.elements.get(column)?.has(element);
+    if (holder && !isComparedAnyway && replica.has(table, column) && !holds(holder[column], element))
+      yield { kind: 'add', owner, table, uuid: row, column, element };
+  }
 }
 
 function* deletion(

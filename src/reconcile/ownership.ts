@@ -18,6 +18,8 @@ export interface TableRules {
   readonly references?: Readonly<Record<string, string>>;
   /** Set columns of our rows that refer weakly to a table, are filled by contributions and are wholly ours: foreign elements are removed. */
   readonly collected?: Readonly<Record<string, string>>;
+  /** Contributions refer weakly to rows of this table, so the server drops these references when it deletes a row. */
+  readonly weaklyReferenced?: true;
   /** Map columns of rows that are not ours, and the closed list of keys in them that are. */
   readonly shared?: Readonly<Record<string, readonly string[]>>;
   /** Map columns of our rows of which only these keys, and those of the stamp, are ours: the others belong to the database's consumer. */

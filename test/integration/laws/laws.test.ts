@@ -30,7 +30,7 @@ import {
   subnet,
   vpc,
 } from '../../support/laws/objects.ts';
-import { batches, beginning, type Change, worlds } from '../../support/laws/random-world.ts';
+import { batches, beginning, type Change, crowds, worlds } from '../../support/laws/random-world.ts';
 import { NorthboundBed } from '../../support/laws/server.ts';
 import '../../support/fuzz/seed.ts';
 
@@ -49,6 +49,19 @@ const twoSubnetsWithOneRange: Change[][] = [
   ],
   [{ op: 'put', object: subnet('s1', 'a', ['10.1.1.0/24', 'fd01:1::/64']) }],
 ];
+
+/** A machine in a second Subnet, with a floating address. Its port can go while the port groups of its policies and its Gateway stay. */
+function machineWithFloatingAddress(): readonly AnyObject[] {
+  const target = { kind: 'VirtualMachine', name: 'vm' };
+  const ip = madeIp('t', 'launcher', 'machines', ['10.7.0.30']);
+  const spec = { subnet: 'e1', addresses: ['198.51.100.30'], floating: true, target };
+  return [
+    subnet('machines', 'a', ['10.7.0.0/24'], { allowedNamespaces: { from: 'All' } }),
+    pod('t', 'launcher'),
+    { ...ip, spec: { ...ip.spec, target }, status: { pod: 'launcher', uid: 'uid-of-t-launcher', node: 'n1' } },
+    object({ kind: 'IP', metadata: { name: 'public', namespace: 't' }, spec }),
+  ];
+}
 
 const translated: ReadonlySet<string> = new Set(translatedKinds.map(({ name }) => name));
 const impliedKinds = ['PodSet', 'NodeAccess', 'SubnetLimits'] as const;
@@ -210,6 +223,25 @@ describe('the laws of the line', function () {
     );
     for (const state of ['programmed', 'held', 'withheld'])
       assert.ok((states.get(state) ?? 0) > 10, `the worlds had too few owners that are ${state}`);
+  });
+
+  it('4: rows that go and return get back the references of all owners', async () => {
+    await fc.assert(
+      fc.asyncProperty(crowds, async (crowd) => {
+        await kill();
+        await bed.wipe();
+        const life = await start(1, unique([...crowd, ...beginning, ...machineWithFloatingAddress()]));
+        await life.reported();
+        for (const each of life.objects) {
+          life.remove(each);
+          await life.settled();
+          life.put(each);
+          await life.settled();
+          checkReferences(life, await bed.dump());
+        }
+      }),
+      { ...runs(3), endOnFailure: true },
+    );
   });
 
   it("3: a port that goes with its Subnet leaves the group of another owner's floating address", async () => {
@@ -732,7 +764,21 @@ async function check(bed: NorthboundBed, life: ControllerLine, ever: ReadonlySet
     );
     assert.ok(kept || life.line.assembly.row(uuid), `${id} of ${owner} was left behind`);
   }
+  checkReferences(life, all);
   checkRecall(life);
+}
+
+/** Law 4: the database has each reference that a programmed owner wants between two rows that exist. */
+function checkReferences(life: ControllerLine, all: ReadonlyMap<string, Row>): void {
+  for (const owner of life.line.assembly.owners()) {
+    if (life.store.world.get('Programming', owner)?.state !== 'programmed') continue;
+    for (const { table, row, column, element } of life.line.assembly.output(owner)?.contributions ?? []) {
+      const { references, collected } = northbound.tables[table]!;
+      const members = all.get(`${table} ${row}`)?.[column];
+      if (!(members instanceof Set) || !all.has(`${{ ...references, ...collected }[column]} ${element}`)) continue;
+      assert.ok(members.has(element), `${table}.${column} lacks a reference that ${owner} wants`);
+    }
+  }
 }
 
 /** Law 6: what is in the database of a programmed owner says all that it wants. */
