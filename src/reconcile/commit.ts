@@ -103,21 +103,26 @@ export async function commit(units: readonly Unit[], options: CommitOptions): Pr
   return { transactions, refused };
 }
 
-async function transact(
-  units: readonly Unit[],
-  { database, fence, epilogue, signal }: CommitOptions,
-): Promise<boolean> {
+async function transact(units: readonly Unit[], options: CommitOptions): Promise<boolean> {
   const changes = units.flatMap((unit) => unit.changes);
   const body = operations(changes);
   if (body.length === 0) return false;
+  await transactFenced([...preconditions(changes), ...body, ...options.epilogue(changes)], options);
+  return true;
+}
+
+/** Sends one transaction behind the fence. Throws {@link FencedError} if the fence fails. */
+export async function transactFenced(
+  body: readonly Operation[],
+  { database, fence, signal }: CommitOptions,
+): Promise<void> {
   const guard = fence();
   try {
-    await database.transact([...guard, ...preconditions(changes), ...body, ...epilogue(changes)], signal);
+    await database.transact([...guard, ...body], signal);
   } catch (error) {
     if (error instanceof OvsdbTransactionError && error.index !== undefined && error.index < guard.length) {
       throw new FencedError(`the database ${database.database} refused our fence: ${error.message}`, { cause: error });
     }
     throw error;
   }
-  return true;
 }

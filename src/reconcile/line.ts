@@ -13,7 +13,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { OvsdbDisconnectedError, OvsdbTransactionError, type RowChange } from '../ovsdb/index.ts';
 import type { ImpliedChange, Key } from '../store/store.ts';
 import { Assembly } from './assemble.ts';
-import { type CommitResult, commit } from './commit.ts';
+import { type CommitOptions, type CommitResult, commit, transactFenced } from './commit.ts';
 import { DeletionGuard } from './deletion-guard.ts';
 import { type Change, type Difference, diff, type ReadReplica } from './diff.ts';
 import { DriftBackoff } from './drift-backoff.ts';
@@ -291,6 +291,12 @@ export class Line<Inputs extends LineInputs> {
   }
 
   async #pass(signal: AbortSignal): Promise<void> {
+    const options: CommitOptions = {
+      database: this.#options.database,
+      fence: () => this.#options.fence(),
+      epilogue: (some) => this.#progress.operations(some),
+      signal,
+    };
     // Again after each commit: it may have unblocked other rows, and another client may have changed some meanwhile.
     for (let round = 0; ; round++) {
       for (let turn = 1; !this.#isCaughtUp(turn > MOST_TURNS); turn++) await this.#translate(signal);
@@ -304,17 +310,19 @@ export class Line<Inputs extends LineInputs> {
         this.#schedule.retryBy();
         break;
       }
+      // All changes wait together, because the new rows may replace rules that the other changes delete. The confirmation starts the next pass.
+      const postponed = this.#progress.postponement(changes);
+      if (postponed) {
+        for (const { owner } of changes) if (this.#unconfirmed.has(owner)) this.#states.realised(owner, false);
+        this.#drain();
+        if (postponed.request) await this.#whileDraining(transactFenced([postponed.request], options));
+        return;
+      }
       const started = performance.now();
       this.#committing = true;
       let result: CommitResult;
       try {
-        const committing = commit(units(changes), {
-          database: this.#options.database,
-          fence: () => this.#options.fence(),
-          epilogue: (some) => this.#progress.operations(some),
-          signal,
-        });
-        result = await this.#whileDraining(committing);
+        result = await this.#whileDraining(commit(units(changes), options));
       } finally {
         this.#committing = false;
         this.#schedule.noteCommit();
@@ -478,6 +486,7 @@ export class Line<Inputs extends LineInputs> {
 
   #touch(change: RowChange, ownership: Ownership): void {
     if (!ownership.tables[change.table]) return;
+    this.#progress.note(change);
     if (!touchChanged(this.#assembly, ownership, change)) return;
     if (this.#started && !this.#committing) this.#drift.noteForeign(change, ownership);
     this.#deletionGuard.recount();

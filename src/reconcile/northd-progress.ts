@@ -1,7 +1,8 @@
 /** Owners whose rows the database's consumer has not applied yet: ovn-northd repeats in `sb_cfg` the `nb_cfg` that a transaction raised. */
-import type { Operation, OvsdbClient } from '../ovsdb/index.ts';
+import type { Operation, OvsdbClient, RowChange } from '../ovsdb/index.ts';
 import type { Change } from './diff.ts';
 import type { Owner } from './output.ts';
+import { UnseenDeletions } from './unseen-deletions.ts';
 
 /** The consumer is timed again after this many times its last answer, also if no owner waits for it: this costs a hundredth of its time. */
 const MEASURE_AFTER = 100;
@@ -18,11 +19,19 @@ export interface Confirmation {
   needed(change: Change): boolean;
 }
 
+const raising = ({ table, raised }: Confirmation): Operation => ({
+  op: 'mutate',
+  table,
+  where: [],
+  mutations: [[raised, '+=', 1]],
+});
+
 /** The confirmations of one line. Without a {@link Confirmation} everything counts as confirmed at once. */
 export class NorthdProgress {
   readonly #database: OvsdbClient;
   readonly #confirmation: Confirmation | undefined;
   readonly #waiting = new Map<Owner, number>();
+  readonly #deletions: UnseenDeletions | undefined;
   /** When the counter was raised last, and what it shows until the consumer has repeated it. */
   #raisedAt = Number.NEGATIVE_INFINITY;
   #unanswered: number | undefined;
@@ -33,6 +42,27 @@ export class NorthdProgress {
   constructor(database: OvsdbClient, confirmation: Confirmation | undefined) {
     this.#database = database;
     this.#confirmation = confirmation;
+    this.#deletions =
+      confirmation &&
+      new UnseenDeletions(() => ({
+        raised: this.#counter(confirmation.raised),
+        repeated: this.#counter(confirmation.repeated),
+      }));
+  }
+
+  /** Records a change of the replica. */
+  note(change: RowChange): void {
+    this.#deletions?.note(change);
+  }
+
+  /**
+   * Tells whether changes must wait, because they insert a row whose deletion the consumer has not confirmed.
+   * `request` asks for that confirmation, and is absent if an earlier transaction has asked for it.
+   */
+  postponement(changes: readonly Change[]): { readonly request?: Operation } | undefined {
+    const awaited = this.#deletions?.awaitedBy(changes);
+    if (awaited === undefined || !this.#confirmation) return undefined;
+    return this.#counter(this.#confirmation.raised) < awaited ? { request: raising(this.#confirmation) } : {};
   }
 
   /** The operation with which a transaction asks for a confirmation, if its changes need one. */
@@ -43,7 +73,7 @@ export class NorthdProgress {
     if (!this.#isDue(now) && !changes.some((change) => confirmation.needed(change))) return [];
     this.#raisedAt = now;
     this.#unanswered = Number.POSITIVE_INFINITY;
-    return [{ op: 'mutate', table: confirmation.table, where: [], mutations: [[confirmation.raised, '+=', 1]] }];
+    return [raising(confirmation)];
   }
 
   /** Notes that changes were committed: their owners wait for the number that the replica shows now. */

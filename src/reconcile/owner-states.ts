@@ -49,10 +49,10 @@ export class OwnerStates<Inputs extends LineInputs> {
     this.#put(owner, realised ? realisedRows : writtenRows);
   }
 
-  /** The database's consumer has applied the rows. */
-  realised(owner: Owner): void {
+  /** Records whether the database's consumer has applied the rows that a programmed owner wants. */
+  realised(owner: Owner, isRealised = true): void {
     const programming = this.#options.store.world.get('Programming', owner);
-    if (programming?.state === 'programmed') this.#put(owner, realisedRows);
+    if (programming?.state === 'programmed') this.#put(owner, isRealised ? realisedRows : writtenRows);
   }
 
   /** The rows can't be computed yet, or wait for those of another object. What was applied before stays. */

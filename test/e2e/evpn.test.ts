@@ -17,10 +17,15 @@ import { eventually, inNamespace, type Runner } from '../support/packets/traffic
 import { serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const hostAddresses = ['10.72.0.200', 'fd72::200'];
+const lateAddress = '10.72.0.201';
 const port = 8080;
 
 const stretched = (more: object) =>
-  subnet('wide', 'red', ['10.72.0.0/24', 'fd72::/64'], { ...namespaceNamed('wide'), excludes: hostAddresses, ...more });
+  subnet('wide', 'red', ['10.72.0.0/24', 'fd72::/64'], {
+    ...namespaceNamed('wide'),
+    excludes: [...hostAddresses, lateAddress],
+    ...more,
+  });
 
 describe('a Subnet with evpn', function () {
   this.timeout(240_000);
@@ -128,6 +133,18 @@ describe('a Subnet with evpn', function () {
       new Set([vtep.ipv4]),
       'no node is a VTEP of another',
     );
+
+    // ovn-controller 26.03.1 can miss an address that the fabric announces later than its VTEP. ARP must then find the host.
+    await host('ip', ['address', 'add', `${lateAddress}/24`, 'dev', 'eth0']);
+    const [{ address: mac }] = JSON.parse((await host('ip', ['-json', 'link', 'show', 'eth0'])).stdout);
+    const neighbour = [lateAddress, 'lladdr', mac, 'dev', 'br100', 'nud', 'reachable'];
+    await cluster.bed.external.underlayHost.from('ip', ['neighbour', 'replace', ...neighbour]);
+    await eventually('n2 has learnt the late address by BGP', 30, async () => {
+      return (await cluster.fromNode('n2')('ip', ['neighbour', 'show', lateAddress, 'nud', 'all'])).stdout.includes(
+        'extern_learn',
+      );
+    });
+    for (const pod of pods) await reaches(pod.from, lateAddress, port, pod.addresses[0]);
 
     await cluster.apply({
       apiVersion: 'networking.k8s.io/v1',

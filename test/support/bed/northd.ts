@@ -80,6 +80,18 @@ export class Northd {
     return Number((await this.#bed.tool('ovn-appctl', args)).trim().replaceAll('"', ''));
   }
 
+  /** Makes it compute everything again, and waits for the result. */
+  async recompute(): Promise<void> {
+    await this.#bed.tool('ovn-appctl', ['-t', this.#control, 'inc-engine/recompute']);
+    await this.sync();
+  }
+
+  /** Holds it during some work, so that it reads all transactions of that work together, as a busy ovn-northd does. */
+  async whileHeld(work: () => Promise<void>): Promise<void> {
+    this.#daemon.signal('SIGSTOP');
+    await work().finally(() => this.#daemon.signal('SIGCONT'));
+  }
+
   /** Milliseconds that each node of its engine takes during some work, by its log. */
   async profile(work: () => Promise<void>): Promise<ReadonlyMap<string, number>> {
     const setLevel = (level: string) =>

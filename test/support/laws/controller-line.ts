@@ -1,5 +1,6 @@
 // The controller's line without a controller: store, translations and database connection on a real northbound server, fed by hand, and
 // a reporter that writes statuses back into the objects as the API server would keep them.
+import { northdConfirmation } from '../../../operator/controller/databases/confirmation.ts';
 import { feedDatabase } from '../../../operator/controller/watch.ts';
 import { buildConditions, type Condition, type Verdicts } from '../../../src/api/index.ts';
 import { allKinds, translatedKinds } from '../../../src/kinds/index.ts';
@@ -45,6 +46,8 @@ export interface ControllerLineOptions {
   readonly installation?: string;
   readonly observer?: LineObserver;
   readonly confirmAbsent?: () => Promise<void>;
+  /** Asks ovn-northd for confirmations as the controller does. The test must run ovn-northd. */
+  readonly withNorthd?: boolean;
   /** Replaces the translations. */
   readonly kinds?: readonly LineKind<Inputs>[];
   /** Counts and may alter what is sent. */
@@ -106,6 +109,7 @@ export class ControllerLine {
       installation: this.#installation,
       fence: () => [fence(this.#installation, this.#epoch)],
       ...(options.confirmAbsent ? { confirmAbsent: options.confirmAbsent } : {}),
+      ...(options.withNorthd ? { confirmation: northdConfirmation(this.store.world) } : {}),
       observer: {
         ...options.observer,
         committed: (_transactions, changes) => {

@@ -1,0 +1,181 @@
+// An object that is deleted and created again gets rows with the same UUIDs and names. Even if ovn-northd is busy meanwhile, the southbound
+// database must end as it was. The objects are those of the examples. RECREATED=all tries every one of them.
+import assert from 'node:assert/strict';
+import type { Operation } from '../../../src/ovsdb/index.ts';
+import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
+import { Northd } from '../../support/bed/northd.ts';
+import { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
+import { ControllerLine, idOf } from '../../support/laws/controller-line.ts';
+import { type AnyObject, subnet } from '../../support/laws/objects.ts';
+import { NorthboundBed } from '../../support/laws/server.ts';
+import { eventually } from '../../support/packets/traffic.ts';
+import { formats, storedObjects } from '../upgrade/formats.ts';
+
+const objects = await storedObjects(formats.at(-1)!);
+const kinds = [
+  'NetworkPolicy',
+  'ClusterNetworkPolicy',
+  'SecurityGroup',
+  'Egress',
+  'QoSPolicy',
+  'Service',
+  'IP',
+  'VpcPeering',
+  'Gateway',
+  'Subnet',
+  'Vpc',
+];
+const sample = [
+  'NetworkPolicy/bank/vault',
+  'ClusterNetworkPolicy/plant',
+  'SecurityGroup/payroll/wages',
+  'Egress/lab-orders',
+  'Service/cafe/web',
+  'Service/store/till',
+  'IP/bank/vault-0-t52f3ny46n',
+  'Subnet/lab-benches',
+];
+
+/** Columns of the southbound database that decide what happens to packets. */
+const compared = {
+  Port_Group: ['name', 'ports'],
+  Address_Set: ['name', 'addresses'],
+  Port_Binding: ['logical_port', 'mac', 'port_security'],
+  Load_Balancer: ['name', 'vips'],
+  Logical_Flow: ['pipeline', 'table_id', 'priority', 'match', 'actions'],
+};
+
+describe('objects that are created again while ovn-northd is busy', function () {
+  this.timeout(120_000);
+  let bed: NorthboundBed;
+  let central: OvsdbBed;
+  let life: ControllerLine;
+  let northd: Northd;
+  let epoch = 0;
+  let expected: ReadonlySet<string>;
+
+  const newLeader = () => {
+    life = new ControllerLine({ endpoint: bed.endpoint, epoch: ++epoch, withNorthd: true });
+    life.put(...objects);
+    return life.start();
+  };
+
+  before(async () => {
+    [bed, central] = await Promise.all([NorthboundBed.create(), OvsdbBed.create()]);
+    await bed.write({ op: 'insert', table: 'NB_Global', row: {} });
+    await newLeader();
+    northd = await Northd.start(central, bed.endpoint);
+    await northd.sync();
+    await northd.recompute();
+    expected = await southbound();
+  });
+
+  after(async () => {
+    await northd?.stop();
+    await life?.stop();
+    await Promise.all([bed?.remove(), central?.remove()]);
+  });
+
+  async function southbound(): Promise<ReadonlySet<string>> {
+    const selects = Object.entries(compared).map(
+      ([table, columns]): Operation => ({ op: 'select', table, where: [], columns }),
+    );
+    const results = (await northd.southbound.transact(selects)) as unknown as { rows: object[] }[];
+    const plain = (_: string, value: unknown) =>
+      value instanceof Set || value instanceof Map ? [...value].sort() : value;
+    // The names of port groups and one action contain tunnel keys, which a new switch or port may not get again.
+    return new Set(
+      results.flatMap(({ rows }) =>
+        rows.map((row) =>
+          JSON.stringify(row, plain)
+            .replace(/"name":"\d+_/, '"name":"')
+            .replace(/ecmp_reply_port = \d+/, ''),
+        ),
+      ),
+    );
+  }
+
+  /** Runs a deletion and a creation while ovn-northd is held, and compares the result. It raises no counter, because that can hide the fault. */
+  async function assertRestored(
+    what: string,
+    remove: () => Promise<unknown>,
+    create: () => Promise<unknown>,
+  ): Promise<void> {
+    let creation: Promise<unknown> | undefined;
+    await northd.whileHeld(async () => {
+      await remove();
+      life.sent.length = 0;
+      let isDone = false;
+      creation = create().finally(() => {
+        isDone = true;
+      });
+      await eventually(
+        'the controller writes',
+        20,
+        async () =>
+          isDone || life.sent.some((each) => 'mutations' in each && each.mutations[0]?.[0] === 'nb_cfg') || undefined,
+      );
+    });
+    await creation;
+    await eventually('ovn-northd confirms', 20, async () => {
+      await northd.recomputations('northd');
+      const [global] = await bed.rows('NB_Global');
+      return global?.nb_cfg === global?.sb_cfg || undefined;
+    });
+    let wrong: string[] = [];
+    await eventually(`the rows of ${what} are as before`, 20, async () => {
+      await northd.recomputations('northd');
+      const found = await southbound();
+      wrong = [
+        ...[...expected].filter((row) => !found.has(row)).map((row) => `missing: ${row}`),
+        ...[...found].filter((row) => !expected.has(row)),
+      ];
+      return wrong.length === 0 || undefined;
+    }).catch((error) => assert.fail(`${error.message}:\n${wrong.slice(0, 5).join('\n')}`));
+  }
+
+  const removed = (one: AnyObject) => () => {
+    life.remove(one);
+    return life.settled();
+  };
+
+  const created = (one: AnyObject) => () => {
+    life.put(one);
+    return life.settled();
+  };
+  const named = (id: string): AnyObject => objects.find((one) => idOf(one) === id) ?? assert.fail(`no ${id}`);
+
+  for (const one of process.env.RECREATED === 'all'
+    ? objects.filter(({ kind }) => kinds.includes(kind))
+    : sample.map(named))
+    it(`keeps the effect of ${idOf(one)}`, () => assertRestored(idOf(one), removed(one), created(one)));
+
+  it('enforces a policy that one leader deletes and the next leader creates', async () => {
+    const remove = removed(named('NetworkPolicy/bank/vault'));
+    await assertRestored('the policy', () => remove().then(() => life.stop()), newLeader);
+  });
+
+  it('survives a Subnet that replaces another', async function () {
+    // Debian's package lacks the patch for this.
+    if (chosenOvnBuild() === 'packages') return this.skip();
+    const [first, second] = ['first', 'second'].map((name) => subnet(name, 'default', ['10.250.0.0/24']));
+    await created(first!)();
+    await northd.sync();
+    life.remove(first!);
+    await created(second!)();
+    await northd.sync();
+    assert.ok([...(await southbound())].some((row) => row.includes('subnet/second/switch')));
+    await removed(second!)();
+    return northd.sync();
+  });
+
+  it('enforces policies whose port groups another client deletes', async () => {
+    const remove = () => bed.write({ op: 'delete', table: 'Port_Group', where: [] });
+    const isRepaired = async () => (await bed.rows('Port_Group')).length > 0 || undefined;
+    await assertRestored(
+      'the port groups',
+      async () => {},
+      () => remove().then(() => eventually('the groups are back', 20, isRepaired)),
+    );
+  });
+});
