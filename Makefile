@@ -8,9 +8,9 @@ ESBUILD := node_modules/.bin/esbuild
 TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
-# The quick targets take what others have compiled. The thorough ones run the OVN that is published.
+# The quick targets take a Kubernetes that others have compiled. All tests run the OVN that is published; only the demo takes Debian's packages.
 test test-unit test-e2e test-kernel test-lifecycle test-neighbours: export KUBERNETES ?= prebuilt
-test-all test-kernel test-lifecycle bench: export OVN_BUILD ?= source
+setup test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench: export OVN_BUILD ?= source
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -64,7 +64,7 @@ verify: node_modules/.package-lock.json ## fail when anything generated is stale
 test: verify setup build ## check types and style, then run the gate: all tiers without the folders "extended"; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
 	@$(TESTS) $(FILES)
 
-test-all: verify setup build ## run every test, on the OVN that images have: the folders "extended", larger samples, every OVN version, endurance and the lifecycle
+test-all: verify setup build ## run every test: the folders "extended", larger samples, every OVN version, endurance and the lifecycle
 	@NEW_SEEDS=1 $(TESTS) --full $(FILES)
 	@$(if $(FILES),,$(MAKE) --no-print-directory --keep-going endurance test-lifecycle)
 

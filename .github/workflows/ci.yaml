@@ -51,7 +51,8 @@ jobs:
             ~/.cache/subnetes/kubernetes
             ~/.cache/subnetes/coredns
             ~/.cache/subnetes/helm
-          key: servers-${{ env.TARGET }}-${{ hashFiles('tools/*/go.sum', 'tools/*/main.go') }}
+            ~/.cache/subnetes/ovn-compiled
+          key: servers-${{ env.TARGET }}-${{ hashFiles('tools/*/go.sum', 'tools/*/main.go', 'tools/ovn-source/*', 'tools/lock/inputs.lock') }}
       - name: Prepare the kernel
         run: |
           if ! sudo modprobe --all openvswitch vport-geneve vport-vxlan sctp; then

@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run, runAtExit } from '../../../tools/command.ts';
 import { startTimeOf } from '../../../tools/process-start-time.ts';
+import { tolerate } from '../run/tolerance.ts';
 import { removeCgroup } from './cgroups.ts';
+import { crashesAt, isKnownCrash } from './crashes.ts';
 
 /** A process by its id and start time; the pair names it for as long as the machine runs. */
 export interface ProcessIdentity {
@@ -45,6 +47,8 @@ export class BedLedger {
   readonly directory: string;
   /** First part of the name of each network namespace of the bed. */
   readonly prefix: string;
+  /** Log files, and folders of log files. {@link remove} rejects if one of them shows a crash. */
+  readonly logs = new Set<string>();
 
   private constructor(directory: string) {
     this.directory = directory;
@@ -110,6 +114,7 @@ export class BedLedger {
 
   /** Ends every process, deletes every namespace, every control group and the folder. */
   async remove(): Promise<void> {
+    const crashes = [...this.logs].flatMap(crashesAt);
     const netns = this.#netns();
     const deadline = performance.now() + 5_000;
     await endAll([...this.processes(), ...(await processesIn(netns))], deadline);
@@ -121,6 +126,9 @@ export class BedLedger {
       await delay(wait);
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 10, retryDelay: 20 });
     live.delete(this);
+    for (const crash of crashes) if (isKnownCrash(crash)) tolerate('known crash of a packaged version', crash);
+    const unknown = crashes.filter((crash) => !isKnownCrash(crash));
+    if (unknown.length > 0) throw new Error(`a daemon crashed; KEEP=1 keeps a cluster's logs:\n${unknown.join('\n')}`);
   }
 
   /** Ends the recorded processes that `which` chooses. */

@@ -20,7 +20,6 @@ import { kernelDatapath } from './datapath.ts';
 import { distribution } from './distribution.ts';
 import { External, underlayHostAddress } from './external.ts';
 import { installPlugin } from './kubelet.ts';
-import { reportCrashes } from './open-vswitch.ts';
 import { Daemon } from './processes.ts';
 import { nodeCommand, Program } from './program.ts';
 import type { SandboxProcessConfig } from './run-sandboxes.ts';
@@ -190,7 +189,6 @@ export class Bed {
     await Promise.all(this.#runners.splice(0).map((runner) => runner.stop()));
     this.#kubernetes?.close();
     try {
-      for (const node of this.nodes) reportCrashes(node.directory);
       if (hasRole) await assertNothingRefused(this.nodes);
     } finally {
       await this.manifest.remove();

@@ -7,11 +7,10 @@ import { run } from '../../../tools/command.ts';
 import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
 import type { OvnRoot } from '../../../tools/ovn-root.ts';
 import { patient } from '../../../tools/patience.ts';
-import { tolerate } from '../run/tolerance.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import type { CertificateAuthority, CertificateFiles } from './certificates.ts';
 import { hasRole, roleFlag } from './chassis-role.ts';
-import { Daemon, tail } from './processes.ts';
+import { Daemon } from './processes.ts';
 
 /** Where one of the two databases is served. Endpoints are written as OVSDB clients take them. */
 export interface DatabaseAddress {
@@ -98,17 +97,7 @@ export class Central {
       ready: { kind: 'socket', path: join(directory, socket) },
     });
     this.#daemons.set(name, daemon);
-    if (name === 'ovn-northd' && chosenOvnBuild() === 'packages')
-      this.#restartAfterKnownAbort(daemon).catch((error: unknown) => console.log(String(error)));
     return daemon;
-  }
-
-  /** Debian's package lacks tools/ovn-source/northd-reused-index.patch. After that abort, and no other, the bed does what systemd would. */
-  async #restartAfterKnownAbort(northd: Daemon): Promise<void> {
-    const { signal } = await northd.exited;
-    if (signal !== 'SIGABRT' || !tail(northd.logFile, 25).includes('failed in ods_assign_array_index()')) return;
-    tolerate('known abort of the packaged ovn-northd', 'it was started again');
-    await this.start('ovn-northd');
   }
 
   /** The running (or last) daemon of this name. */
@@ -190,6 +179,8 @@ export class Central {
     return [
       ...['ovn-northd', `--ovnnb-db=${this.northbound.unix}`, `--ovnsb-db=${this.southbound.unix}`],
       ...[`--unixctl=${join(this.#directory, 'northd.ctl')}`],
+      // Debian's package of 26.03 has a known abort. The monitor restarts ovn-northd, also in a demo whose own process has ended.
+      ...(this.#options.root.version === '26.03' && chosenOvnBuild() === 'packages' ? ['--monitor'] : []),
     ];
   }
 

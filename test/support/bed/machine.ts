@@ -84,6 +84,7 @@ export class Machine {
       Daemon.start({ name: 'machine', manifest, command: inCgroups(cgroups, command), logDirectory: directory }),
       writeFileSystems(options, hierarchies),
     ]);
+    options.manifest.logs.add(join(options.directory, 'disk/var/log/pods'));
     const machine = new Machine(name, await findInit(daemon), daemon, cgroups, hierarchies[0]?.folder === '');
     await machine.exec('mount', ['--all', '--no-mtab', '--fstab', fstab]);
     // Containers may ask for mounts of the machine to appear in them, and the other way round.

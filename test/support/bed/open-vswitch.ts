@@ -1,9 +1,8 @@
 // How an Open vSwitch of the bed is started: a node's, and the physical switch of the outside world.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../../tools/command.ts';
 import type { OvnRoot } from '../../../tools/ovn-root.ts';
-import { tolerate } from '../run/tolerance.ts';
 import type { DaemonOptions } from './processes.ts';
 
 /** The daemons of an Open vSwitch. */
@@ -42,13 +41,4 @@ export async function openVSwitchDaemon(
   const remotes = [`--remote=punix:${socket}`, '--remote=db:Open_vSwitch,Open_vSwitch,manager_options'];
   const command = ['ovsdb-server', file('conf.db'), ...remotes, `--unixctl=${file('ovsdb.ctl')}`];
   return { command, ready: { kind: 'socket', path: socket } };
-}
-
-/** Puts the crashes of an ovs-vswitchd into the run's summary. Its monitor restarts it, so a test sees only lost packets. */
-export function reportCrashes(directory: string): void {
-  const log = join(directory, 'ovs-vswitchd.log');
-  const lines = existsSync(log) ? readFileSync(log, 'utf8').split('\n') : [];
-  const last = lines.findLast((line) => line.includes(' crashes: pid '));
-  const cause = lines.findLast((line) => line.includes(': assertion ')) ?? 'no assertion';
-  if (last) tolerate('crash of ovs-vswitchd', `${log}: ${last}; ${cause}`);
 }

@@ -1,13 +1,14 @@
 // Long-running programs of a test bed: started in the foreground as leaders of their own process group, with their output in a
 // log file, waited for by what they really do (a socket that accepts, a line they print), ended by process id.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { closeSync, openSync, readFileSync, watch } from 'node:fs';
+import { appendFileSync, closeSync, existsSync, openSync, readFileSync, watch } from 'node:fs';
 import { connect } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { inNetns, searchPath } from '../../../tools/command.ts';
 import { patient } from '../../../tools/patience.ts';
 import type { BedLedger } from './bed-ledger.ts';
+import { crashLine, crashSignals } from './crashes.ts';
 
 /** What shows that a program is up. */
 export type Readiness =
@@ -68,6 +69,7 @@ export class Daemon {
     this.logFile = logFile;
     this.exited = new Promise((resolve) => {
       child.once('exit', (code, signal) => {
+        if (crashSignals.has(signal) && existsSync(logFile)) appendFileSync(logFile, crashLine(signal));
         this.#exit = { code, signal };
         resolve(this.#exit);
       });
@@ -99,6 +101,7 @@ export class Daemon {
       throw new DaemonError(options.name, `could not be started (${error.message})`, logFile);
     }
     options.manifest.recordProcess(options.name, pid);
+    options.manifest.logs.add(logFile);
     const daemon = new Daemon(options.name, child, pid, logFile, options.entered ?? false);
     if (options.ready !== undefined)
       await daemon.#becomeReady(options.ready, patient(options.patience ?? 20_000), before);

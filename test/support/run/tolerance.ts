@@ -5,8 +5,7 @@ import { appendFileSync } from 'node:fs';
 export type Tolerance =
   | 'lost packets on a new path'
   | 'lost Lease, caused by the test'
-  | 'known abort of the packaged ovn-northd'
-  | 'crash of ovs-vswitchd'
+  | 'known crash of a packaged version'
   | 'lost Lease'
   | 'repeated attempt'
   | 'close to its deadline';
