@@ -11,7 +11,8 @@ import { NorthboundBed } from '../../support/laws/server.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { formats, storedObjects } from '../upgrade/formats.ts';
 
-const objects = await storedObjects(formats.at(-1)!);
+// The examples show a refused Subnet, which would rightly take over the range of a deleted one.
+const objects = (await storedObjects(formats.at(-1)!)).filter((one) => idOf(one) !== 'Subnet/red-more');
 const kinds = [
   'NetworkPolicy',
   'ClusterNetworkPolicy',
