@@ -402,6 +402,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       joinCidrs: ['100.64.0.0/16'],
       nodeLocalCidrs: ['169.254.20.10/32'],
       serviceCidrs: ['10.96.0.0/16'],
+      misplacedPods: 'Evict',
       quarantineSeconds: 30,
       narrowWatches: 'Enabled',
       policyEnforcement: 'Strict',
@@ -462,6 +463,7 @@ function replaced(spec: unknown, [step, ...rest]: readonly Step[], value: unknow
 
 /** The slips for one field. Those against its type are answered by the API server before any rule of ours. */
 function slipsOf(schema: JsonSchema): { readonly ours: readonly unknown[]; readonly types: readonly unknown[] } {
+  if (schema.type === 'boolean' && schema.const === undefined) return { ours: [], types: ['yes', 1] };
   if (schema.enum) return { ours: [], types: [String(schema.enum[0]).toLowerCase(), true] };
   if (schema.const === true) return { ours: [false], types: ['yes', 1] };
   if (schema.type === 'integer') return { ours: [], types: ['5', 1.5, '5s'] };

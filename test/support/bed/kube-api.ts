@@ -27,6 +27,7 @@ export interface KubeObject {
     readonly uid?: string;
     readonly generation?: number;
     readonly resourceVersion?: string;
+    readonly creationTimestamp?: string;
     readonly deletionTimestamp?: string;
     readonly deletionGracePeriodSeconds?: number;
     readonly annotations?: Readonly<Record<string, string>>;

@@ -76,6 +76,10 @@ apiVersion: v1
 kind: Pod
 metadata: {name: web-0, namespace: shop}
 spec: {containers: [{name: main, image: web}]}
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop, labels: {subnetes.io/default-subnet: never}}
 `;
     const [finding] = check(policy('*.example.org', vpc('{}')));
     assert.deepEqual([finding?.severity, finding?.code, finding?.place.line], ['warning', 'NamesUnknown', 12]);

@@ -13,7 +13,7 @@ const deployment = (name: string, replicas: number, namespace: string) =>
   object('Deployment', name, `replicas: ${replicas}, ${podsWith(`app: ${name}`)}`, namespace, 'apps/v1');
 const ofShop = 'namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}';
 
-const namespace = object('Namespace', 'shop', '', '', 'v1');
+const namespace = object('Namespace', 'shop, labels: {subnetes.io/default-subnet: never}', '', '', 'v1');
 const vpc = object('Vpc', 'shop');
 const web = object('Subnet', 'web', `vpc: shop, cidrs: [10.2.0.0/24], ${ofShop}`);
 const lab = object('Vpc', 'lab');
