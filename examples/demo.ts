@@ -30,7 +30,7 @@ import { reachable, unreachable } from './demo/expectations.ts';
 import { startCollector, toldFlows } from './demo/flows.ts';
 import { sends, watchMirror } from './demo/measurements.ts';
 import { joined } from './demo/peering.ts';
-import { type DemoPod, type Pods, runningPods } from './demo/pods.ts';
+import { type Pods, runningPods } from './demo/pods.ts';
 import { admitGroup, closeAndOpen, overrule } from './demo/policies.ts';
 import { privateCloud } from './demo/private-cloud.ts';
 import { prove, refusalOf } from './demo/prove.ts';
@@ -42,32 +42,32 @@ import { workloadImage } from './workload.ts';
 
 // A test gives its demo another label, so that it replaces none that somebody uses.
 const label = process.env.DEMO_LABEL ?? 'demo';
-const screen = new Screen();
+const logFile = process.env.DEMO_LOG ?? dist('demo.log');
+const screen = new Screen(logFile);
 
 const once = process.argv.includes('--once');
 const before = once ? [] : await Bed.sweep({ label });
-if (before.length > 0) screen.step(`an earlier demo was up (${before.join(', ')}): removed, this one takes its place`);
+if (before.length > 0) screen.progress(`Removed the earlier demo (${before.join(', ')}).`);
 
-screen.step(
-  'a Kubernetes cluster of three nodes on this machine: control plane, kubelets with containerd, OVN, Subnetes (the demo takes two to three minutes) …',
-);
+screen.progress('Starting a Kubernetes cluster of three nodes on this machine. The demo takes two to three minutes.');
+screen.progress(`Every command and its output goes to ${logFile}`);
 // The pods of "subnetes capture" and "subnetes check" use the product's image.
-const images = { ownImages: await demoImages(screen.step), preloaded: [productImage] };
+const images = { ownImages: await demoImages(screen.progress), preloaded: [productImage] };
 const options = { nodes: 3, kubelets: true, external: true, controller: { supervised: true } } as const;
 // With the settings of "subnetes install", the guides work here as they are written.
 const networkConfig = { ...usualNetwork(defaultNetworkConfig.serviceCidrs) };
 const cluster = await Cluster.up({ ...options, networkConfig, ...images, log: screen.step }).catch((error: unknown) => {
-  screen.text(`\nThe cluster did not come up: ${error instanceof Error ? error.message : String(error)}`);
-  screen.text('Nothing of it is left. A machine that is busy with other things may have been too slow: try again.');
+  screen.announce(`\nThe cluster did not come up: ${error instanceof Error ? error.message : String(error)}`);
+  screen.announce('Nothing of it is left. A machine that is busy with other things may have been too slow: try again.');
   process.exit(1);
 });
 const { bed } = cluster;
 const [router, visitor, flows] = await Promise.all([startCampus(bed), startVisitor(bed), startCollector(bed)]);
 const bird = await startRouter(bed);
 const failures = await tell().catch((error: unknown) => {
-  screen.text(`\nThe demo could not go on: ${error instanceof Error ? error.message : String(error)}`);
-  screen.text('On a busy machine, PATIENCE=3 make demo waits three times as long.');
-  if (!once) screen.text(`To look at the cluster: export KUBECONFIG=${bed.kube.kubeconfig}`);
+  screen.announce(`\nThe demo could not go on: ${error instanceof Error ? error.message : String(error)}`);
+  screen.announce('On a busy machine, PATIENCE=3 make demo waits three times as long.');
+  if (!once) screen.announce(`To look at the cluster: export KUBECONFIG=${bed.kube.kubeconfig}`);
   return 1;
 });
 if (once) await cluster.down();
@@ -75,7 +75,7 @@ else {
   await bed.kube.renewTokens(bed.manifest);
   bed.keep(label);
   bed.kube.close();
-  screen.text(`\nThe cluster stays up; logs are in ${bed.directory}. To remove it: make demo-down`);
+  screen.announce(`\nThe cluster stays up; logs are in ${bed.directory}. To remove it: make demo-down`);
 }
 process.exitCode = failures === 0 ? 0 : 1;
 
@@ -84,51 +84,72 @@ async function tell(): Promise<number> {
   if (bed.images.agnhost !== workloadImage)
     throw new Error(`the nodes have ${bed.images.agnhost}: name it in examples/workload.ts and run make generate`);
   await applyExamples();
-  screen.heading('what there is');
   const nodesAndPods = await cluster.kubectl('get', 'nodes,pods', '-o', 'wide');
   screen.command('kubectl get nodes,pods -o wide', withoutLast(nodesAndPods));
-  screen.command('kubectl get vpc,vsub,vaddr -A', await cluster.kubectl('get', 'vpc,vsub,vaddr', '-A'));
+  for (const kinds of ['vpc,vsub,vaddr', 'vpeer,vpcclaims', 'vprov,vgw,vout,vqos,vmir'])
+    screen.command(`kubectl get ${kinds} -A`, await cluster.kubectl('get', kinds, '-A'));
   const pods = await runningPods(bed);
-  const pod = (name: string): DemoPod => pods.get(name) ?? missing(name);
-  screen.heading('what must reach each other');
-  let unmet = await prove(screen, [...reachable(bed, pod), ...(await attached(bed, pod))]);
-  screen.heading('what must not');
-  unmet += await prove(screen, unreachable(bed, pod));
-  screen.heading('two joined Vpcs');
-  screen.command('kubectl get vpeer', await cluster.kubectl('get', 'vpeer'));
-  unmet += await prove(screen, await joined(cluster, pod));
-  unmet += await scaleAndServe(cluster, screen, pod('cafe/guest-0'));
-  unmet += await closeAndOpen(cluster, screen, pod('bank/vault-0'));
-  unmet += await overrule(cluster, screen, pod('plant/press-0'));
-  unmet += await byName(cluster, screen);
-  unmet += await admitGroup(cluster, screen, pod('payroll/wages-0'));
-  screen.heading('what leaves, and as whom');
-  unmet += await prove(screen, leaving(bed, pod, router));
-  screen.heading('what enters');
-  const service = ['-n', 'store', 'service/till'];
-  await cluster.kubectl('wait', '--for=jsonpath={.status.loadBalancer.ingress}', '--timeout=30s', ...service);
-  const external = await cluster.kubectl('get', ...service, '-o', 'jsonpath={.status.loadBalancer.ingress[0].ip}');
-  unmet += await prove(screen, entering(visitor, external));
-  unmet += await announced(cluster, screen, bird);
-  screen.heading('a private cloud');
-  screen.command('kubectl get vpcclaims -A', await cluster.kubectl('get', 'vpcclaims', '-A'));
-  unmet += await prove(screen, await privateCloud(bed, pod('branch/desk-0').run));
-  unmet += (await failOver(pod)) + (await limit(pod)) + (await mirror(pod));
-  unmet += await toldFlows(flows, screen, pod('studio/edit-0'), pod('studio/edit-1'));
-  screen.command(
-    'kubectl get vprov,vgw,vout,vqos,vmir -A',
-    await cluster.kubectl('get', 'vprov,vgw,vout,vqos,vmir', '-A'),
-  );
-  unmet += await inspect(cluster, screen);
+  screen.progress(`${pods.size} pods are running. Checking each feature with real packets:`);
+  let unmet = 0;
+  for (const [name, claim, check] of features((name) => pods.get(name) ?? missing(name)))
+    unmet += await screen.feature(name, claim, check);
   await goWrong();
-  screen.heading('the end');
-  screen.step(unmet === 0 ? 'everything is as it must be' : `${unmet} NOT as it must be, see above`);
+  screen.progress(unmet === 0 ? 'All checks passed.' : `${unmet} of the checks failed.`);
   if (!once) await goOn();
   return unmet;
 }
 
+/** A feature's name, what its checks prove, and a function that runs the checks and returns how many failed. */
+type Feature = readonly [name: string, claim: string, check: () => Promise<number>];
+
+function features(pod: Pods): readonly Feature[] {
+  return [
+    ['Pod network', 'pods reach each other over IPv4 and IPv6', () => prove(screen, reachable(bed, pod))],
+    ['Second interface', 'one pod is connected to two Vpcs', async () => prove(screen, await attached(bed, pod))],
+    ['Isolation', 'other Vpcs and private Subnets are unreachable', () => prove(screen, unreachable(bed, pod))],
+    ['Vpc peering', 'two peered Vpcs reach each other', async () => prove(screen, await joined(cluster, pod))],
+    [
+      'Services',
+      'a Service follows its pods, without kube-proxy',
+      () => scaleAndServe(cluster, screen, pod('cafe/guest-0')),
+    ],
+    ['NetworkPolicy', 'a label opens and closes a port', () => closeAndOpen(cluster, screen, pod('bank/vault-0'))],
+    [
+      'ClusterNetworkPolicy',
+      "the admin's rules take precedence",
+      () => overrule(cluster, screen, pod('plant/press-0')),
+    ],
+    ['Domain names', 'a pod reaches only the allowed domain', () => byName(cluster, screen)],
+    ['Security groups', 'one group admits another', () => admitGroup(cluster, screen, pod('payroll/wages-0'))],
+    ['Egress', 'pods leave with the address of a node or a Gateway', () => prove(screen, leaving(bed, pod, router))],
+    ['Ingress', 'an external host reaches a floating IP and a load balancer', enter],
+    ['BGP', 'a router learns addresses and reaches them', () => announced(cluster, screen, bird)],
+    [
+      'Virtual IPs',
+      'a pod holds a virtual IP and acts as a router',
+      async () => prove(screen, await privateCloud(bed, pod('branch/desk-0').run)),
+    ],
+    ['Gateway failover', 'a standby node takes over from a failed node', () => failOver(pod)],
+    ['Rate limits', 'a QoSPolicy slows a running pod from 30 to 10 Mbit/s', () => limit(pod)],
+    ['Traffic mirroring', 'tcpdump sees only the mirrored pod', () => mirror(pod)],
+    [
+      'Flow export',
+      'an IPFIX collector receives flow records',
+      () => toldFlows(flows, screen, pod('studio/edit-0'), pod('studio/edit-1')),
+    ],
+    ['Diagnostics', 'trace and flows name the policy that drops a packet', () => inspect(cluster, screen)],
+  ];
+}
+
+async function enter(): Promise<number> {
+  const service = ['-n', 'store', 'service/till'];
+  await cluster.kubectl('wait', '--for=jsonpath={.status.loadBalancer.ingress}', '--timeout=30s', ...service);
+  const external = await cluster.kubectl('get', ...service, '-o', 'jsonpath={.status.loadBalancer.ingress[0].ip}');
+  return prove(screen, entering(visitor, external));
+}
+
 async function applyExamples(): Promise<void> {
-  screen.heading('the examples');
+  screen.progress('The cluster is up. Applying the examples …');
   await cluster.apply(clusterNetworkPolicyCrd);
   await cluster.wait(`crd/${clusterNetworkPolicyCrdName}`, 'condition=Established');
   screen.step('the definition of ClusterNetworkPolicy is installed: it is not in Kubernetes itself');
@@ -138,7 +159,7 @@ async function applyExamples(): Promise<void> {
   screen.command(
     "kubectl apply $(printf -- '-f %s ' examples/*/main.yaml) --validate=false   # the flag only saves time",
   );
-  screen.step(`${lines(applied).length} objects of ${(await allExamples()).length} examples applied`);
+  screen.progress(`Applied ${lines(applied).length} objects. Waiting for the pods …`);
   await cluster.apply(plainPod('hello-1', 'n1'), plainPod('hello-2', 'n2'), ...clusterDns(bed.images.agnhost));
   screen.step('and pods default/hello-1 and hello-2, with nothing written for them: NetworkConfig default is enough');
   await cluster.kubectl('rollout', 'status', '--timeout=120s', 'deployment/web', '-n', 'cafe');
@@ -154,7 +175,6 @@ async function applyExamples(): Promise<void> {
 
 /** The node that carries a Gateway's traffic dies, and traffic goes on; answers how much of that was not so. */
 async function failOver(pod: Pods): Promise<number> {
-  screen.heading('the active node of a Gateway is killed');
   const active = (node: string) =>
     cluster.wait('gateway.subnetes.io/lab-edge', `jsonpath={.status.activeNode}=${node}`, 60);
   const gateway = async () =>
@@ -179,7 +199,6 @@ async function failOver(pod: Pods): Promise<number> {
 /** A pod is limited while it runs. */
 async function limit(pod: Pods): Promise<number> {
   const [edit0, edit1, archive] = [pod('studio/edit-0'), pod('studio/edit-1'), pod('studio/archive-0')];
-  screen.heading('a limited pod: iperf3 before and after');
   const before = await prove(screen, [sends(edit0, edit1, 30, 'before: the ceiling of its Subnet, 30M')]);
   await cluster.kubectl('label', 'pod', '-n', 'studio', 'edit-0', 'app=render', '--overwrite');
   screen.command('kubectl label pod -n studio edit-0 app=render --overwrite   # QoSPolicy render: egress 10M');
@@ -193,7 +212,6 @@ async function limit(pod: Pods): Promise<number> {
 
 /** A tenant's mirror waits for the admin's permission, and then shows the packets of its pod and no others. */
 async function mirror(pod: Pods): Promise<number> {
-  screen.heading('a mirrored pod');
   const session = ['mirrorsession/look', '-n', 'clinic'];
   screen.command('kubectl get vmir -n clinic', await cluster.kubectl('get', 'vmir', '-n', 'clinic'));
   const message = `jsonpath={.status.conditions[?(@.type=="Ready")].message}`;
@@ -215,7 +233,7 @@ async function mirror(pod: Pods): Promise<number> {
 
 /** Two mistakes: one that the API server refuses, one that only the controller can see. */
 async function goWrong(): Promise<void> {
-  screen.heading('what goes wrong says why');
+  screen.heading('Error messages');
   const hostBits = subnet('red-typo', '10.9.0.5/24');
   const refusal = await refusalOf(cluster.apply(hostBits));
   screen.command('kubectl apply -f -   # a Subnet red-typo with cidrs: [10.9.0.5/24]', refusal);
@@ -235,20 +253,23 @@ async function goOn(): Promise<void> {
   const commands = { subnetes: dist('cli/subnetes.js'), kubectl: await kubectlProgram(), 'ovn-nbctl': nbctl };
   for (const [name, path] of Object.entries(commands)) if (path) await symlink(path, join(folder, name));
   const outside = bed.external.underlayHost;
-  screen.text(`
-Go on by hand, as root:
+  screen.announce(`
+Try this next, as root. docs/start/tour.md explains these commands and more.
   export KUBECONFIG=${bed.kube.kubeconfig} PATH=${folder}:$PATH
+  kubectl get vpc,vsub                                            # the networks
+  kubectl exec -n red web-1 -- curl -s 10.1.0.2:8080/hostname     # with -n blue, another pod answers
+  subnetes trace shop/batch-0 shop/db-0 8080                      # what drops this packet?
+  subnetes topology                                               # a diagram of the network, in your browser`);
+  screen.text(`
+More to try:
   kubectl get nodes,pods -A -o wide
   kubectl get vpc,vsub,vaddr,vnode,vconf -A            # "kubectl get ip" is Kubernetes' own kind: write ips or vaddr
-  kubectl exec -n red web-1 -- curl -s 10.1.0.2:8080/hostname    # the same with -n blue: another pod answers
   kubectl exec -it -n shop web-0 -- bash               # has ping, curl, dig, ip
   kubectl logs -n cafe deployment/web
   kubectl port-forward -n cafe service/web 8080:80     # and in another terminal: curl localhost:8080/hostname
   kubectl scale -n cafe deployment/web --replicas=10
   kubectl describe vsub red-more                       # the one that goes wrong; red-web comes first
-  subnetes trace shop/batch-0 shop/db-0 8080           # who drops the packet
   subnetes why pod web-0 -n shop                       # or of anything that is not Ready
-  subnetes topology                                    # the whole network, as a page in your browser
   subnetes capture bank/vault-0 --timeout 5s           # its packets, into vault-0.pcap
   subnetes check connectivity                          # pods, Services, DNS and policies
 Not by kubectl:

@@ -17,7 +17,6 @@ export async function startRouter({ manifest, external, nodes }: Bed): Promise<R
 
 /** Shows what the router has learnt; answers how many expectations failed. */
 export async function announced(cluster: Cluster, screen: Screen, router: Router): Promise<number> {
-  screen.heading('what a router learns by BGP');
   const reached = (
     address: string,
     port: number,

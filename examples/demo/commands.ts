@@ -12,7 +12,6 @@ import type { Screen } from './screen.ts';
 /** Answers how much was not as it must be. */
 export async function inspect(cluster: Cluster, screen: Screen): Promise<number> {
   const { bed } = cluster;
-  screen.heading('the command subnetes');
   const subnetes = async (...args: readonly string[]): Promise<Answer> => {
     const answer = await runSubnetes(bed.kube.kubeconfig, args);
     screen.command(`subnetes ${args.join(' ')}`, answer.stdout || answer.stderr);

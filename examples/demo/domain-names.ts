@@ -5,7 +5,6 @@ import type { Screen } from './screen.ts';
 
 /** Pings an allowed name and another one, both hosts outside; answers how much was not as it must be. */
 export async function byName(cluster: Cluster, screen: Screen): Promise<number> {
-  screen.heading('a firewall by domain name');
   await cluster.wait('clusternetworkpolicy/press', 'condition=Accepted', 60);
   const ask = async (name: string, open: boolean, why: string): Promise<number> => {
     const command = ['exec', '-n', 'press', 'desk-0', '--', 'ping', '-4', '-c', '1', '-W', '2', name];

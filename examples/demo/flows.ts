@@ -20,7 +20,6 @@ export async function startCollector({ manifest, directory, external }: Bed): Pr
 
 /** Whether the collector was told of packets that one pod sent to another; answers 1 if not. */
 export async function toldFlows(flows: string, screen: Screen, from: DemoPod, to: DemoPod): Promise<number> {
-  screen.heading('what a collector outside knows');
   const filter = `src ip ${from.ipv4} and dst ip ${to.ipv4}`;
   const command = ['-q', '-R', flows, '-A', 'srcip,dstip', filter];
   const ends = new RegExp(`${from.ipv4} +${to.ipv4} `);

@@ -21,7 +21,6 @@ interface Question {
 
 /** Asks the vault as a teller, as a guest, as a guest who becomes a teller, and as the node; answers how much was not as it must be. */
 export async function closeAndOpen(cluster: Cluster, screen: Screen, vault: DemoPod): Promise<number> {
-  screen.heading('a NetworkPolicy closes and opens');
   screen.command('kubectl get networkpolicy -n bank', await cluster.kubectl('get', 'networkpolicy', '-n', namespace));
   const as = (who: string, open: boolean, why: string): Promise<number> =>
     ask(cluster, screen, { namespace, who, server: vault, answer: 'bank-vault-0' }, open, why);
@@ -43,7 +42,6 @@ export async function closeAndOpen(cluster: Cluster, screen: Screen, vault: Demo
 
 /** Asks the press from three namespaces, about which the ClusterNetworkPolicy says something else than the NetworkPolicy; answers how much was not so. */
 export async function overrule(cluster: Cluster, screen: Screen, server: DemoPod): Promise<number> {
-  screen.heading('a ClusterNetworkPolicy has the first word');
   await cluster.wait('clusternetworkpolicy/plant', 'condition=Accepted', 60);
   screen.command('kubectl get cnp', await cluster.kubectl('get', 'cnp'));
   const from = (where: string, who: string, open: boolean, why: string): Promise<number> =>
@@ -57,7 +55,6 @@ export async function overrule(cluster: Cluster, screen: Screen, server: DemoPod
 
 /** Asks the payroll as a member of the group that its SecurityGroup names and as a neighbour, who becomes a member; answers how much was not as it must be. */
 export async function admitGroup(cluster: Cluster, screen: Screen, server: DemoPod): Promise<number> {
-  screen.heading('a SecurityGroup lets in another group');
   screen.command('kubectl get vsg -A', await cluster.kubectl('get', 'vsg', '-A'));
   const from = (who: string, open: boolean, why: string): Promise<number> =>
     ask(cluster, screen, { namespace: 'portal', who, server, answer: 'payroll-wages-0' }, open, why);

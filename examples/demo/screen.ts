@@ -1,13 +1,51 @@
-/** What the demo prints: steps with the time since the start, commands as one would type them with their output, and a table. */
+/** The demo's output. The terminal gets the progress and one line for each feature, and a file gets every command and check. */
+import { appendFileSync, writeFileSync } from 'node:fs';
 
-/** Writes the demo's story to standard output. */
 export class Screen {
   readonly #started = performance.now();
-  readonly #print: (line: string) => void;
+  readonly #file: string;
+  readonly #show: (line: string) => void;
+  /** The details of the current feature, which the terminal gets only if a check fails. */
+  #details: string[] = [];
 
-  /** @param print writes one line */
-  constructor(print: (line: string) => void = console.log) {
-    this.#print = print;
+  /** @param show writes one line to the terminal */
+  constructor(file: string, show: (line: string) => void = console.log) {
+    this.#file = file;
+    this.#show = show;
+    writeFileSync(file, '');
+  }
+
+  #print(text: string): void {
+    this.#details.push(text);
+    appendFileSync(this.#file, `${text}\n`);
+  }
+
+  #timed(text: string): string {
+    return `${this.seconds.toFixed(1).padStart(6)} s  ${text}`;
+  }
+
+  /** Writes to both the terminal and the file. */
+  announce(text: string): void {
+    this.#print(text);
+    this.#show(text);
+  }
+
+  /** Announces a step, with the time since the start. */
+  readonly progress = (text: string): void => this.announce(this.#timed(text));
+
+  /** Runs the checks of one feature, and announces the result. Like `check`, it returns the number of failed checks. */
+  async feature(name: string, claim: string, check: () => Promise<number>): Promise<number> {
+    this.heading(name);
+    this.#details = [];
+    let failed = 1;
+    try {
+      failed = await check();
+      return failed;
+    } finally {
+      const details = [...this.#details];
+      this.progress(failed === 0 ? `✓ ${name.padEnd(22)}${claim}` : `✗ ${name} failed:`);
+      if (failed > 0) for (const text of details) this.#show(text);
+    }
   }
 
   /** Seconds since the start. */
@@ -17,7 +55,7 @@ export class Screen {
 
   /** A step that begins or was done now. */
   readonly step = (text: string): void => {
-    this.#print(`${this.seconds.toFixed(1).padStart(6)} s  ${text}`);
+    this.#print(this.#timed(text));
   };
 
   /** A heading between two parts of the story. */

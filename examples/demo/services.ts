@@ -11,7 +11,6 @@ const members = ['-n', namespace, '-l', 'app=web'];
 
 /** A Deployment goes from two pods to six and back, and its Service always knows who is there; answers how much of that was not so. */
 export async function scaleAndServe(cluster: Cluster, screen: Screen, guest: DemoPod): Promise<number> {
-  screen.heading('a Deployment is scaled, and its Service follows');
   await scale(cluster, screen, 6);
   screen.command(`kubectl get pods ${members.join(' ')} -o wide`, await podTable(cluster));
   screen.command(
