@@ -1,13 +1,14 @@
-// Follows the core guides on the demo, with the manifests and commands of their pages.
+// Follows the guides on the demo, with the manifests and commands of their pages. docs/contribute/writing.md has the conventions.
 // DEMO=1 uses the demo that this shell's KUBECONFIG and PATH name. The guides undo their steps, also a rate limit and a mirror of the examples.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseAllDocuments } from 'yaml';
 import { CommandError, run, searchPath } from '../../../tools/command.ts';
+import { helmBinary } from '../../../tools/helm/build.ts';
 import { buildPackage } from '../../../tools/package.ts';
 import { patient } from '../../../tools/patience.ts';
 import { Bed } from '../../support/bed/bed.ts';
@@ -25,10 +26,30 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'guides/fixed-addresses': { 'kubectl -n team get ips': /10\.30\.0\.10 .* PortUp/ },
   'guides/gateways': { 'kubectl get vgw': / n\d /, 'subnetes trace': /Gateway edge/ },
   'guides/egress': { 'kubectl get vout': /192\.0\.2\.111/ },
-  'guides/rate-limits': { 'kubectl -n studio get': /render +500 +20M +10M +8 +[1-9] +True +InForce/ },
+  'guides/floating-ips': {},
+  'guides/load-balancers': {},
+  'guides/rate-limits': {
+    'kubectl -n studio get vqos': /render +500 +20M +10M +8 +[1-9] +True +InForce/,
+    'kubectl -n studio exec render-0': / (\d|1[0-4])\.\d+ Mbits\/sec +receiver/,
+  },
   'guides/traffic-mirroring': { 'kubectl -n clinic get': /look +mirror0 on the nodes +Both +1 .* True +Mirroring/ },
   'guides/cdk8s': { 'kubectl wait': /violet-web condition met/ },
+  'guides/creation-order': { 'kubectl -n outlet exec': /^db-0$/ },
+  'guides/services': {},
+  'guides/network-policies': {},
+  'guides/security-groups': {},
+  'guides/domain-names': {},
+  'guides/policies-from-traffic': {},
+  'guides/tenants': {},
+  'guides/peerings': {},
+  'guides/physical-networks': {},
+  'guides/unmanaged-subnets': {},
+  'guides/virtual-ips': {},
+  'guides/flow-export': {},
 };
+
+/** One shell command: a line with its continuation lines or its here-document. */
+const commands = /.*<<'?(\w+)'?.*\n[\s\S]*?\n\1$|(?:.*\\\n)*.+/gm;
 
 interface Block {
   readonly language: string;
@@ -39,13 +60,15 @@ interface Block {
 function partsOf(page: string): Readonly<Record<'steps' | 'undo', readonly Block[]>> {
   const [steps = '', rest] = readFileSync(join(repository, `docs/${page}.md`), 'utf8').split(/^##+ Undo$/m);
   const blocksIn = (markdown: string): readonly Block[] =>
-    [...markdown.matchAll(/^```(\w*)\n(.*?)^```$/gms)].map(([, language = '', text = '']) => ({ language, text }));
+    [...markdown.matchAll(/^(<!-- not on the demo -->\n+)?```(\w*)\n(.*?)^```$/gms)]
+      .filter(([, skipped]) => !skipped)
+      .map(([, , language = '', text = '']) => ({ language, text }));
   const undo = blocksIn(rest?.split(/^## /m)[0] ?? '');
   assert.notEqual(undo.length, 0, `${page} has no commands under Undo`);
   return { steps: blocksIn(steps), undo };
 }
 
-describe('the core guides, on the demo', function () {
+describe('the guides, on the demo', function () {
   this.timeout(patient(660_000));
   const label = `guides-${process.pid}`;
   const env: Record<string, string> = { npm_config_offline: 'true' };
@@ -63,11 +86,14 @@ describe('the core guides, on the demo', function () {
       await symlink(join(repository, 'node_modules', name), join(cwd, 'node_modules', name));
     await symlink(repository, join(cwd, 'node_modules/subnetes'));
     await symlink(join(repository, 'dist/cli/subnetes.js'), join(cwd, 'node_modules/.bin/subnetes'));
+    await symlink(join(repository, 'examples'), join(cwd, 'examples'));
+    await writeFile(join(cwd, 'variables'), '');
+    env.PATH = `${searchPath}:${dirname(await helmBinary())}`;
     if (process.env.DEMO === '1') return;
-    const options = { cwd: repository, env: { DEMO_LABEL: label }, timeout: 600_000 };
+    const options = { cwd: repository, env: { DEMO_LABEL: label, DEMO_LOG: join(cwd, 'demo.log') }, timeout: 600_000 };
     const { stdout } = await run(process.execPath, ['--import', 'tsx', 'examples/demo.ts'], options);
     const [, kubeconfig, folder] = /export KUBECONFIG=(\S+) PATH=(\S+):\$PATH/.exec(stdout) ?? assert.fail(stdout);
-    Object.assign(env, { KUBECONFIG: kubeconfig, PATH: `${folder}:${searchPath}` });
+    Object.assign(env, { KUBECONFIG: kubeconfig, PATH: `${folder}:${env.PATH}` });
   });
 
   after(async () => {
@@ -75,20 +101,27 @@ describe('the core guides, on the demo', function () {
     await rm(cwd, { recursive: true });
   });
 
-  /** A line must succeed, unless its comment says "exits with N". */
+  /** A line must succeed, unless its comment says "exits with N". It must print what its comment quotes after "prints". */
   async function type(line: string): Promise<string> {
-    const { exitCode, stdout, stderr } = await run('bash', ['-c', line], { cwd, env, timeout: 150_000 }).then(
+    // The file carries the shell's variables from one command to the next.
+    const script = `set -a; . ./variables; trap 'export -p > ${cwd}/variables' EXIT\n${line}`;
+    const { exitCode, stdout, stderr } = await run('bash', ['-c', script], { cwd, env, timeout: 150_000 }).then(
       (output) => ({ ...output, exitCode: 0 }),
       (error: unknown) => (error instanceof CommandError ? error : Promise.reject(error)),
     );
     assert.equal(exitCode, Number(/#.*exits with (\d)/.exec(line)?.[1] ?? 0), `${line}\n${stdout}${stderr}`);
+    const promised = /#.*prints "([^"]*)"/.exec(line)?.[1] ?? '';
+    assert.ok(`${stdout}${stderr}`.includes(promised), `${line}\n${stdout}${stderr}`);
     return stdout;
   }
 
   /** A reader takes a moment before the next step. The test waits until the objects are Ready instead. */
   async function apply(manifest: string): Promise<void> {
     await kubectl(['apply', '-f', '-'], manifest);
-    const own = parseAllDocuments(manifest).filter((each) => each.get('kind') !== 'Namespace');
+    const own = parseAllDocuments(manifest).filter(
+      (each) => each.get('kind') === 'Pod' || String(each.get('apiVersion')).startsWith('subnetes.io/'),
+    );
+    if (own.length === 0) return;
     await kubectl(
       ['wait', '--for=condition=Ready', '--timeout=2m', '-f', '-'],
       own.map((each) => JSON.stringify(each)).join('\n'),
@@ -99,11 +132,11 @@ describe('the core guides, on the demo', function () {
   async function follow(blocks: readonly Block[]): Promise<ReadonlyMap<string, string>> {
     const outputs = new Map<string, string>();
     for (const { language, text } of blocks) {
-      const file = language === 'ts' ? 'main.mts' : /^# (\w+\.yaml)\n/.exec(text)?.[1];
+      const file = language === 'ts' ? 'main.mts' : /^# ([\w-]+\.yaml)\n/.exec(text)?.[1];
       if (file !== undefined) await writeFile(join(cwd, file), text);
       else if (language === 'yaml') await apply(text);
       else if (language === 'sh' || language === 'console')
-        for (const line of text.match(language === 'sh' ? /.+/g : /(?<=^\$ ).+/gm) ?? [])
+        for (const line of text.match(language === 'sh' ? commands : /(?<=^\$ ).+/gm) ?? [])
           outputs.set(line, await type(line));
     }
     return outputs;
