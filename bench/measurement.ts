@@ -35,6 +35,24 @@ export type Goal =
 /** What a measurement says of its goal; `shown` has none. */
 export type Verdict = 'met' | 'missed' | 'shown';
 
+/** The results of one item in one run. */
+export interface ItemResult {
+  readonly item: ItemName;
+  readonly title: string;
+  /** ISO time of the start. */
+  readonly at: string;
+  /** Git commit that was measured. */
+  readonly commit: string;
+  readonly machine: Facts;
+  /** Cores that others kept busy right before it began. */
+  readonly busyCores: number;
+  /** Seconds that the item took. */
+  readonly seconds: number;
+  readonly measurements: readonly Measurement[];
+  /** Why the item could not be measured. */
+  readonly failure?: string;
+}
+
 /** One row of the table. */
 export interface Measurement {
   readonly item: ItemName;
@@ -47,7 +65,7 @@ export interface Measurement {
   readonly ratio?: number;
   /** The ratio in each round, if there were several: the spread. */
   readonly ratios?: readonly number[];
-  /** Puts the figure into the table of the first page, under these words. It has room for 15, and each needs a ceiling. */
+  /** Names the figure in the manual, if page.ts explains its item. Such a figure needs a ceiling. */
   readonly headline?: string;
   /** The ratio, or without one the value, that the run before measured. */
   readonly before?: number;

@@ -1,26 +1,11 @@
 // What "make bench" leaves behind: results.json with everything, and results.md with the main figures. Git ignores details.md and the plots of single items.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Facts, type Goal, type ItemName, itemNames, type Measurement, reaches } from './measurement.ts';
+import { type Facts, type Goal, type ItemResult, itemNames, type Measurement, reaches } from './measurement.ts';
+import { benchmarkPage } from './page.ts';
 import { rounded } from './runner.ts';
 
-/** The results of one item in one run. */
-export interface ItemResult {
-  readonly item: ItemName;
-  readonly title: string;
-  /** ISO time of the start. */
-  readonly at: string;
-  /** Git commit that was measured. */
-  readonly commit: string;
-  readonly machine: Facts;
-  /** Cores that others kept busy right before it began. */
-  readonly busyCores: number;
-  /** Seconds that the item took. */
-  readonly seconds: number;
-  readonly measurements: readonly Measurement[];
-  /** Why the item could not be measured. */
-  readonly failure?: string;
-}
+export type { ItemResult };
 
 /** Above so many busy cores a result says that it was measured beside other load. */
 const quietCores = 0.15;
@@ -35,10 +20,8 @@ export async function writeReport(folder: string, results: readonly ItemResult[]
   );
   const all = merged(before, results);
   await writeFile(file, `${JSON.stringify(all, undefined, 2)}\n`);
-  await writeFile(join(folder, 'results.md'), summary(all));
+  await writeFile(join(folder, 'results.md'), benchmarkPage(all));
   await writeFile(join(folder, 'details.md'), markdown(all));
-  const measurements = headlinesOf(all).map((each) => ({ ...each, what: each.headline ?? each.what }));
-  await writeFile(join(folder, 'results.svg'), plot({ title: 'Main figures', measurements }));
   for (const each of all.filter(isDrawn)) await writeFile(join(folder, `${each.item}.svg`), plot(each));
 }
 
@@ -81,47 +64,6 @@ const spreadText = ({ ratios = [] }: Measurement): string =>
 function verdictText({ verdict, goal, ratio = Number.NaN }: Measurement): string {
   if (verdict === 'met' && goal?.of === 'ratio' && !reaches(goal, ratio)) return 'met within 5 %';
   return { met: 'met', missed: '**missed**', shown: '' }[verdict];
-}
-
-const beforeText = ({ before }: Measurement): string => (before === undefined ? '' : `was ${rounded(before)}`);
-
-const headlinesOf = (results: readonly ItemResult[]): readonly Measurement[] =>
-  results.flatMap(({ measurements }) => measurements).filter(({ headline }) => headline !== undefined);
-
-/** The first page: the main figures, and how to read them. */
-export function summary(results: readonly ItemResult[]): string {
-  const rows = results.flatMap((result) =>
-    headlinesOf([result]).map((each) => [
-      `${each.headline} (\`${result.item}\`)`,
-      `${rounded(each.value)} ${each.unit}`,
-      baselineText(each),
-      `**${rounded(each.ratio ?? Number.NaN)}**`,
-      spreadText(each),
-      each.goal === undefined ? beforeText(each) : `${boundText(each.goal)}: ${verdictText(each)}`,
-      factsText(each.sizes),
-    ]),
-  );
-  const machines = [...new Set(results.map(({ machine }) => factsText(machine)))];
-  const otherMisses = results
-    .flatMap(({ measurements }) => measurements)
-    .filter(({ verdict, headline }) => verdict === 'missed' && headline === undefined);
-  const broken = results.filter(({ failure }) => failure !== undefined).map(({ item }) => `\`${item}\``);
-  return `${[
-    '# Benchmarks',
-    table(['what', 'measured', 'baseline', 'ratio', 'spread', 'goal', 'sizes'], rows),
-    ...(broken.length === 0 ? [] : [`**Not measured to their end:** ${broken.join(', ')}.`]),
-    '![Each figure divided by its baseline](results.svg)',
-    '## How to read this',
-    [
-      '- `make bench` measures each figure and its baseline in the same run. Compare the ratios: the other numbers depend on the machine.',
-      "- The spread is the lowest and the highest ratio of that run's rounds. A ratio within 5 % of its goal meets it. A figure without a goal must not get worse.",
-      '- [Large clusters](../operate/scale.md) and [encryption](../guides/encryption.md#cost) explain the costs, and how far figures from a guest carry over to hardware.',
-      '- `make bench ONLY=ITEM` repeats the item in parentheses, and `ONLY=all` every item. Each run also writes `details.md` with all figures.',
-      '- [results.json](results.json) has every figure with its date, sizes and commit. [The changelog](../../CHANGELOG.md#releases) maps commits to releases.',
-      ...otherMisses.map((each) => `- Also missed: ${each.what} (\`${each.item}\`), at ${measuredText(each)}.`),
-    ].join('\n'),
-    `Measured on: ${machines.join('; and ')}. Made by bench; do not edit.`,
-  ].join('\n\n')}\n`;
 }
 
 const factsText = (facts: Facts): string =>

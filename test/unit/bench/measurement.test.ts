@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type Finding, judged, median, paired, quantile } from '../../../bench/measurement.ts';
-import { goalText, type ItemResult, markdown, merged, plot, summary } from '../../../bench/report.ts';
+import { benchmarkPage } from '../../../bench/page.ts';
+import { goalText, type ItemResult, markdown, merged, plot } from '../../../bench/report.ts';
 import { interleave, rounded } from '../../../bench/runner.ts';
 
 const finding: Finding = {
@@ -88,19 +89,19 @@ describe('the report of make bench', () => {
       ratios: [0.7, 0.8, 1],
       goal: { of: 'ratio', atLeast: 0.9 },
     } as const;
-    const [, , , , row, next] = summary([result([finding, main])]).split('\n');
-    assert.equal(
-      row,
-      '| New pods (`restart`) | 8.00 /s | 10.0 /s: nobody behind | **0.800** | 0.700 to 1.00 | ≥ 0.9: **missed** | PODS 5 |',
-    );
-    assert.equal(next, '');
+    const page = benchmarkPage([result([finding, main])]);
+    assert.deepEqual(page.match(/^\|.*/gm)?.slice(2), [
+      '| New pods | 8.00 /s | 10.0 /s: nobody behind | **0.800** (0.700 to 1.00) |',
+    ]);
+    assert.match(page, /`restart` starts a controller/);
+    assert.doesNotMatch(page, /missed|PODS/);
   });
 
   it('says when only the tolerance meets a goal', () => {
     const page = (atLeast: number) =>
-      summary([result([{ ...finding, ceiling, headline: 'New pods', goal: { of: 'ratio', atLeast } }])]);
-    assert.match(page(0.82), /≥ 0\.82: met within 5 % \|/);
-    assert.match(page(0.8), /≥ 0\.8: met \|/);
+      markdown([result([{ ...finding, ceiling, headline: 'New pods', goal: { of: 'ratio', atLeast } }])]);
+    assert.match(page(0.82), /≥ 0\.82 × baseline: met within 5 % \|/);
+    assert.match(page(0.8), /≥ 0\.8 × baseline: met \|/);
   });
 
   it('cuts long notes', () => {
