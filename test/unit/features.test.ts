@@ -28,6 +28,7 @@ describe('the hubs', () => {
     'operator/cli/commands/status.ts',
     'operator/cli/commands/why.ts',
     'operator/cli/manifests/plan.ts',
+    'operator/controller/controller.ts',
     'src/explain/page/topology.ts',
     'src/explain/why.ts',
     'src/kinds/node-network/agent-report.ts',

@@ -1,0 +1,87 @@
+/** The controller's stages, which act on changes of the store while this process leads. A new stage needs one line in the list. */
+import type { Registry } from 'prom-client';
+import type { EventRecorder } from '../../src/kube/index.ts';
+import type { OvsdbClient } from '../../src/ovsdb/index.ts';
+import { backupNotesStage } from './allocation/backup-notes.ts';
+import { Evictions } from './allocation/evictions.ts';
+import { RouterAddresses } from './allocation/router-addresses.ts';
+import { VpcClaims } from './allocation/vpc-claims.ts';
+import { Hearings } from './clusters/hearings.ts';
+import { serviceImportsStage } from './clusters/service-imports.ts';
+import type { DatabaseAccess } from './databases/database-access.ts';
+import { Encryption } from './encryption/encryption.ts';
+import { Finalizers } from './finalizers.ts';
+import { Flows } from './flows/flows.ts';
+import { hybridAnnotationsStage } from './hybrid/hybrid-annotations.ts';
+import { Inspections } from './inspections/inspections.ts';
+import { NamesProgress } from './names/names-progress.ts';
+import { AgentPresence } from './nodes/agent-presence.ts';
+import { ChassisSweeper } from './nodes/chassis-sweeper.ts';
+import { nodeLabels } from './nodes/node-labels.ts';
+import { ClusterPolicyStatus } from './policies/cluster-policy-status.ts';
+import { Reporter } from './reporter.ts';
+import { balancedLabels } from './services/balanced-labels.ts';
+import { endpointSlicesStage } from './services/endpoint-slices.ts';
+import { LoadBalancerStatus } from './services/load-balancer-status.ts';
+import { noticesStage } from './services/notices.ts';
+import { serviceConditionsStage } from './services/service-conditions.ts';
+import { serviceLinkNumbersStage } from './services/service-link-numbers.ts';
+import type { StageContext } from './stage.ts';
+import { oversizePoliciesStage } from './warnings.ts';
+
+export interface ControllerStage {
+  /** Called once, when this process has become the leader. */
+  activate(): void;
+  /** Called after each pass of the reconciler. */
+  passed?(): void;
+  stop(): void;
+}
+
+/** The parts of the controller that only some stages need. */
+interface StageServices {
+  readonly events: EventRecorder;
+  readonly registry: Registry;
+  readonly northbound: OvsdbClient;
+  readonly southbound: OvsdbClient | undefined;
+  readonly access: DatabaseAccess;
+  readonly installation: string;
+}
+
+/** The stages are activated in this order, after the allocator. */
+export const stageFactories: readonly ((context: StageContext, services: StageServices) => ControllerStage)[] = [
+  (context) => new Finalizers(context),
+  (context, { events }) => new VpcClaims(context, events),
+  (context, { events }) => new Reporter(context, events),
+  (context, { events }) => new Evictions(context, events),
+  (context, { events }) => new LoadBalancerStatus(context, events),
+  serviceConditionsStage,
+  (context, { events }) => noticesStage(context, events),
+  balancedLabels,
+  serviceLinkNumbersStage,
+  endpointSlicesStage,
+  serviceImportsStage,
+  (context) => new RouterAddresses(context),
+  backupNotesStage,
+  (context) => new ClusterPolicyStatus(context),
+  (context, { events }) => oversizePoliciesStage(context, events),
+  (context, { northbound, installation }) => new NamesProgress(context, northbound, { installation }),
+  (context) => new AgentPresence(context),
+  nodeLabels,
+  (context) => new Hearings(context),
+  (context, { events }) => hybridAnnotationsStage(context, events),
+  (context, { registry }) => new Encryption(context, registry),
+  ({ feed, store, log }, { southbound }) => new ChassisSweeper({ database: southbound, feed, store, log }),
+  (context, { northbound, southbound }) => new Flows(context, { northbound, southbound }),
+  (context, { northbound, southbound, installation, access }) =>
+    new Inspections(context, {
+      northbound,
+      southbound,
+      installation,
+      southboundAccess: {
+        get endpoints() {
+          return access.southbound;
+        },
+        tls: access.tls,
+      },
+    }),
+];
