@@ -25,7 +25,6 @@ import { type Both, databases } from '../../ovn/databases/plan.ts';
 import type { Summary } from '../../ovn/databases/record.ts';
 import { Api, unlessForbidden, unlessMissing } from '../cluster/api.ts';
 import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
-import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
@@ -37,10 +36,8 @@ import { isUninstalling } from '../install/uninstallation-objects.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
-import { countServices, type OutgrownRequest, outgrownLines, outgrownRequests } from './request-advice.ts';
-import { riskKinds, riskObjects, risksOf } from './risks.ts';
 import { type StaleReports, staleReports } from './stale-reports.ts';
-import { unreadableKinds } from './unreadable-kinds.ts';
+import { type CheckContext, type CheckFields, statusChecks } from './status-checks.ts';
 
 /** The flags of `subnetes status`. */
 export interface StatusFlags extends ClusterFlags {
@@ -60,7 +57,7 @@ export interface Problem {
 }
 
 /** The state of an installation. */
-export interface Status extends FeatureSummaries {
+export interface Status extends FeatureSummaries, CheckFields {
   readonly ready: boolean;
   /** Present while an uninstallation has begun and not ended. */
   readonly uninstalling?: true;
@@ -83,16 +80,6 @@ export interface Status extends FeatureSummaries {
   };
   /** Absent if the release is not known. */
   readonly ovn?: OvnRelease | undefined;
-  /** Absent without the Service of cluster DNS. It does not count for `ready`. */
-  readonly dns?: ClusterDns | undefined;
-  /** Kinds of other projects that are installed in no version that Subnetes reads. */
-  readonly unreadableKinds?: readonly string[] | undefined;
-  /** Absent while the requests of memory fit the cluster's size. It does not count for `ready`. */
-  readonly outgrownRequests?: readonly OutgrownRequest[];
-  /** Says so if cluster DNS does not know imported Services. It does not count for `ready`. */
-  readonly importZone?: string | undefined;
-  /** What works today and is fragile. It does not count for `ready`. */
-  readonly risks?: readonly string[];
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -152,15 +139,6 @@ export async function readStatus(api: Api): Promise<Status> {
   if (programs.length === 0)
     throw new UsageError(`Subnetes is not installed in this cluster (${api.server}): run "subnetes install"`);
   const { total, notReady, expired, addresses, ipsBySubnet, problems, all } = await readObjects(api);
-  const outgrown = outgrownRequests(
-    [...controllers, ...agents].filter((each) => !isIdle(rolloutOf(each))),
-    {
-      vpcs: all('Vpc'),
-      subnets: all('Subnet'),
-      ipsBySubnet,
-      services: (await unlessForbidden(countServices(api))) ?? 0,
-    },
-  );
   const clusters = record?.summaries;
   const database = {
     ...databaseOf(config as NetworkConfig | undefined),
@@ -170,7 +148,6 @@ export async function readStatus(api: Api): Promise<Status> {
     placement: placementTrouble(allNodes, settings ?? {}),
     advice: ovnAdvice((config as Observed | undefined)?.status?.databaseSchema, addresses, settings ?? {}),
   };
-  const dns = await unlessForbidden(clusterDns(api, (config as NetworkConfig | undefined)?.spec));
   const isSettled = database.ready && database.placement === undefined && activitiesOf(clusters).length === 0;
   const nodesNotReady = nodeList.flatMap(({ metadata, status: state }) => {
     const ready = state?.conditions?.find(({ type }) => type === 'Ready');
@@ -181,6 +158,19 @@ export async function readStatus(api: Api): Promise<Status> {
   const holder = (lease?.spec as { readonly holderIdentity?: string } | undefined)?.holderIdentity;
   const listing = { config: config as NetworkConfig | undefined, all };
   const summaries: FeatureSummaries = Object.assign({}, ...statusViews.map((view) => view.read(listing)));
+  const context: CheckContext = {
+    ...listing,
+    api,
+    settings: settings ?? {},
+    nodes: nodeList,
+    workloads: [...controllers, ...agents].filter((each) => !isIdle(rolloutOf(each))),
+    controllers: workloads.find(({ name }) => name === 'controller')?.wanted,
+    ipsBySubnet,
+  };
+  const checked: CheckFields = Object.assign(
+    {},
+    ...(await Promise.all(statusChecks.map((each) => each.read(context)))),
+  );
   const uninstalling = (await unlessForbidden(isUninstalling(api))) === true;
   return {
     ...(uninstalling && { uninstalling }),
@@ -195,17 +185,8 @@ export async function readStatus(api: Api): Promise<Status> {
     leader: holder || undefined,
     database,
     ovn: ovnReleaseOf(settings ?? {}, database.schema),
-    unreadableKinds: await unlessForbidden(unreadableKinds(api)),
-    dns,
-    importZone: dns && (await unlessForbidden(missingImportZone(api, dns))),
     ...summaries,
-    ...(outgrown.length > 0 && { outgrownRequests: outgrown }),
-    risks: risksOf({
-      nodes: nodeList,
-      settings: settings ?? {},
-      controllers: workloads.find(({ name }) => name === 'controller')?.wanted,
-      ...riskObjects(all),
-    }),
+    ...checked,
     nodesNotReady,
     objects: { total, notReady, expired },
     problems,
@@ -249,7 +230,7 @@ function lagOf(lease: Observed | undefined): DatabaseLag {
 async function readObjects(api: Api) {
   const problems: Problem[] = [];
   const kept = new Map<string, unknown[]>(
-    ['Vpc', 'Subnet', ...riskKinds, ...statusViews.flatMap((view) => view.kinds ?? [])].map((kind) => [kind, []]),
+    [...statusViews, ...statusChecks].flatMap((each) => each.kinds ?? []).map((kind) => [kind, []]),
   );
   const ipsBySubnet = new Map<string, number>();
   let [total, notReady, expired, addresses] = [0, 0, 0, 0];
@@ -305,11 +286,7 @@ export function screen(status: Status): string {
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.ovn ? [line(status.ovn.supported, describeRelease(status.ovn), 'warning')] : []),
     ...(database.advice === undefined ? [] : [line(false, database.advice, 'warning')]),
-    ...outgrownLines(status.outgrownRequests ?? []),
-    ...statusViews.flatMap((view) => view.lines(status)),
-    ...(status.dns?.ready === false ? [marked('warning', `cluster DNS: ${dnsAdvice(status.dns)}`)] : []),
-    ...(status.importZone === undefined ? [] : [marked('warning', status.importZone)]),
-    ...[...(status.unreadableKinds ?? []), ...(status.risks ?? [])].map((text) => marked('warning', text)),
+    ...[...statusViews, ...statusChecks].flatMap((each) => each.lines(status)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),
     line(
       objects.notReady === 0,

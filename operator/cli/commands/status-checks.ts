@@ -1,0 +1,85 @@
+/** The warnings of `subnetes status` that need more than our own objects. None of them affects `ready`. */
+import type { KindName, Kinds, NetworkConfig } from '../../../src/api/index.ts';
+import type { Intersection } from '../../../src/model/intersection.ts';
+import type { InstallSettings } from '../../install/settings.ts';
+import { type Api, unlessForbidden } from '../cluster/api.ts';
+import { type ClusterDns, clusterDns, dnsAdvice, missingImportZone } from '../cluster/cluster-dns.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
+import { marked } from '../report.ts';
+import {
+  countServices,
+  type OutgrownRequest,
+  outgrownLines,
+  outgrownRequests,
+  type Requester,
+} from './request-advice.ts';
+import { riskKinds, riskObjects, risksOf } from './risks.ts';
+import { unreadableKinds } from './unreadable-kinds.ts';
+
+/** What the command has already read when the checks run. */
+export interface CheckContext {
+  readonly api: Api;
+  readonly config: NetworkConfig | undefined;
+  readonly settings: InstallSettings;
+  /** Without foreign nodes. */
+  readonly nodes: readonly NodeObject[];
+  /** Our Deployments and DaemonSets that have pods. */
+  readonly workloads: readonly Requester[];
+  /** The replicas of the controller's Deployment, if there is one. */
+  readonly controllers: number | undefined;
+  readonly ipsBySubnet: ReadonlyMap<string, number>;
+  all<K extends KindName>(kind: K): readonly Kinds[K][];
+}
+
+interface StatusCheck<Fields = object> {
+  /** The kinds that the check reads with `all`. */
+  readonly kinds?: readonly KindName[];
+  /** Returns the check's fields of the JSON output. */
+  read(context: CheckContext): Promise<Fields>;
+  lines(fields: Fields): readonly string[];
+}
+
+const warnings = (texts: readonly (string | undefined)[] = []): readonly string[] =>
+  texts.flatMap((text) => (text === undefined ? [] : marked('warning', text)));
+
+/** Memory requests that are too small for the size of the cluster. */
+const requestsCheck: StatusCheck<{ readonly outgrownRequests?: readonly OutgrownRequest[] }> = {
+  kinds: ['Vpc', 'Subnet'],
+  async read({ api, workloads, ipsBySubnet, all }) {
+    const services = (await unlessForbidden(countServices(api))) ?? 0;
+    const outgrown = outgrownRequests(workloads, { vpcs: all('Vpc'), subnets: all('Subnet'), ipsBySubnet, services });
+    return outgrown.length > 0 ? { outgrownRequests: outgrown } : {};
+  },
+  lines: (fields) => outgrownLines(fields.outgrownRequests ?? []),
+};
+
+/** Whether cluster DNS is ready, and resolves imported Services. Both fields are absent without its Service. */
+const dnsCheck: StatusCheck<{ readonly dns?: ClusterDns | undefined; readonly importZone?: string | undefined }> = {
+  async read({ api, config }) {
+    const dns = await unlessForbidden(clusterDns(api, config?.spec));
+    return { dns, importZone: dns && (await unlessForbidden(missingImportZone(api, dns))) };
+  },
+  lines: ({ dns, importZone }) =>
+    warnings([dns?.ready === false ? `cluster DNS: ${dnsAdvice(dns)}` : undefined, importZone]),
+};
+
+/** Kinds of other projects that are installed in no version that Subnetes reads. */
+const kindsCheck: StatusCheck<{ readonly unreadableKinds?: readonly string[] | undefined }> = {
+  read: async ({ api }) => ({ unreadableKinds: await unlessForbidden(unreadableKinds(api)) }),
+  lines: (fields) => warnings(fields.unreadableKinds),
+};
+
+/** Settings that work today, but would not survive a fault. */
+const risksCheck: StatusCheck<{ readonly risks?: readonly string[] }> = {
+  kinds: riskKinds,
+  read: async (context) => ({ risks: risksOf({ ...context, ...riskObjects(context.all) }) }),
+  lines: ({ risks }) => warnings(risks),
+};
+
+const checks = [requestsCheck, dnsCheck, kindsCheck, risksCheck] as const;
+
+/** All checks, in the order of their lines. */
+export const statusChecks: readonly StatusCheck[] = checks;
+
+/** The fields that the checks add to the output. */
+export type CheckFields = Intersection<Awaited<ReturnType<(typeof checks)[number]['read']>>>;
