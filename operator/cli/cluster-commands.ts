@@ -35,20 +35,26 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     .argument('<to>', 'receiver: the same, svc/db, or a host as curl takes it (db.shop:80, https://example.com)')
     .argument('[port]', "5432, udp/53, the name of a port, or icmp (default: the receiver's first port)")
     .option(...namespace)
-    .option('-6, --ipv6', 'use IPv6 where both ends have both')
+    .option('-6, --ipv6', 'use IPv6 if both ends are dual-stack')
     .action(async (from: string, to: string, port: string | undefined, flags: TraceFlags) =>
       run<TraceFlags>(async (all) => (await import('./trace/trace.ts')).trace(from, to, port, all))(flags),
     );
 
   command('flows', 'show connections as they begin, with the names of both ends and the policy that decided')
-    .option(namespace[0], 'only connections of the pods in this namespace (default: all that you may see)')
-    .option('--pod <name>', 'only those of one pod: web-0, shop/web-0')
-    .option('-l, --selector <labels>', 'only those of pods with these labels: app=web')
-    .option('--vpc <name>', 'only those of the pods in this Vpc')
-    .option('--port <number>', 'only those to this port of the receiver or its Service', port)
-    .addOption(new Option('--verdict <verdict>', 'only those with this verdict').choices(['allowed', 'dropped']))
-    .option('--since <time>', 'show the history of this time and exit; the cluster must keep one', seconds)
-    .option('-f, --follow', 'go on with new connections after the history')
+    .option(namespace[0], 'show only connections to or from pods in this namespace (default: all that you may see)')
+    .option('--pod <name>', 'show only connections to or from this pod: web-0, shop/web-0')
+    .option('-l, --selector <labels>', 'show only connections to or from pods with these labels: app=web')
+    .option('--vpc <name>', 'show only connections to or from pods in this Vpc')
+    .option('--port <number>', 'show only connections to this port of the receiver or its Service', port)
+    .addOption(
+      new Option('--verdict <verdict>', 'show only connections with this verdict').choices(['allowed', 'dropped']),
+    )
+    .option(
+      '--since <time>',
+      'show the connections of this past period and exit; the flow history must be enabled',
+      seconds,
+    )
+    .option('-f, --follow', 'continue with new connections after the history')
     .option('--for <time>', 'watch for this time (default: until you press Ctrl+C)', seconds)
     .option('--summary', 'print one table by workload at the end, and no line for each connection')
     .action(runTidily<FlowsFlags>(async (flags, signal) => (await import('./commands/flows.ts')).flows(flags, signal)));
@@ -62,7 +68,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
 
   command(
     'check',
-    'test allowed and denied connections between pods, Services and external hosts; exits with 1 if one is not as expected',
+    'test allowed and denied connections between pods, Services and external hosts; exits with 1 if a test fails',
   )
     .addArgument(new Argument('<what>', 'what to check').choices(['connectivity']))
     .option('--nodes <number>', 'number of nodes to test', Number, 3)
@@ -90,8 +96,10 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     );
 
   command('bundle', 'write an archive for a bug report: objects, states and logs, without secrets')
-    .option('--nodes <names>', 'nodes whose network settings it reads (default: ten, those in trouble first)', (text) =>
-      text.split(','),
+    .option(
+      '--nodes <names>',
+      'nodes whose network settings to include (default: ten nodes, unhealthy nodes first)',
+      (text) => text.split(','),
     )
     .option('-w, --write <file>', 'file to write (default: subnetes-bundle-TIME.tar.gz)')
     .action(run<BundleFlags>(async (flags) => (await import('./bundle/bundle.ts')).writeBundle(flags)));

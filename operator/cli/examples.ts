@@ -36,10 +36,12 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   completion: ['completion bash > /etc/bash_completion.d/subnetes'],
 };
 
-/** Appends them to the help of the program's commands. */
+/** Appends them to the help of the program's commands, and to the message about a wrong command line. */
 export function addExamples(program: Command): void {
   for (const command of program.commands) {
     const lines = (examples[command.name()] ?? []).map((line) => `  subnetes ${line}`);
-    if (lines.length > 0) command.addHelpText('after', `\nExamples:\n${lines.join('\n')}`);
+    if (lines.length === 0) continue;
+    const text = `\nExamples:\n${lines.join('\n')}`;
+    command.addHelpText('after', text).showHelpAfterError(`(see --help)\n${text}`);
   }
 }

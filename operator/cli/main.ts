@@ -16,6 +16,7 @@ import type { StatusFlags } from './commands/status.ts';
 import type { WhyFlags } from './commands/why.ts';
 import { addConnectCommands } from './connect/commands.ts';
 import { addExamples } from './examples.ts';
+import { arrangeHelp, clusterOptions } from './help.ts';
 import type { InstallFlags } from './install/install.ts';
 import type { UninstallFlags } from './install/uninstall.ts';
 import type { LintFlags } from './manifests/lint.ts';
@@ -53,6 +54,11 @@ const port = (text: string): number => {
   return Number(text);
 };
 
+const plugins: readonly PluginName[] = ['kube-ovn', 'ovn-kubernetes', 'calico', 'cilium', 'metallb'];
+
+const flannelAdvice =
+  'error: Flannel has no resources to convert: run "subnetes install --from-flannel", and then "subnetes move" for each node\n';
+
 const program = new Command('subnetes')
   .description('Install Subnetes, the network operator on OVN and Open vSwitch, and inspect its networks.')
   .version(packageFile.version, '--version', 'print the version of this program')
@@ -67,11 +73,13 @@ function command(name: string, description: string): Command {
   return program
     .command(name)
     .description(description)
+    .optionsGroup(clusterOptions)
     .option('--kubeconfig <file>', 'kubeconfig to use instead of $KUBECONFIG or ~/.kube/config')
     .option('--context <name>', 'context of the kubeconfig')
     .option('--as <user>', 'act as this user or service account')
     .option('--as-group <group>', 'act as a member of this group; can be repeated', repeated)
     .option('--as-uid <uid>', 'act with this uid')
+    .optionsGroup('Options:')
     .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'));
 }
 
@@ -113,10 +121,10 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   )
   .option('--service-cidrs <ranges>', 'address ranges of Services (default: detected)', list)
   .option('--encryption', 'encrypt the tunnels between the nodes with WireGuard')
-  .option('--no-encryption', 'switch that off again')
+  .option('--no-encryption', 'turn the encryption of the tunnels off')
   .option('--api-server <host:port>', 'direct address of the API server (default: detected)')
   .option('--registry <host/path>', 'registry from which nodes pull both images')
-  .option('--image <name>', 'image of controller and agent; overrides --registry for it')
+  .option('--image <name>', 'image of controller and agent; takes precedence over --registry')
   .option('--image-pull-secret <names>', 'Secrets in subnetes-system with which nodes log in at the registry', list)
   .addOption(
     new Option(
@@ -155,7 +163,10 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
     '--cni-bin-dir <folder>',
     "the container runtime's folder of CNI plugins (default: detected, else /opt/cni/bin)",
   )
-  .option('--cni-conf-dir <folder>', 'its folder of CNI configurations (default: detected, else /etc/cni/net.d)')
+  .option(
+    '--cni-conf-dir <folder>',
+    "the container runtime's folder of CNI configurations (default: detected, else /etc/cni/net.d)",
+  )
   .option(
     '--metrics-address <address>',
     'address on which the nodes serve metrics; 0.0.0.0 for Prometheus (default: 127.0.0.1)',
@@ -182,7 +193,7 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
 
 command('move', 'move one node from Flannel to Subnetes: drain it, wait for its restart, test it, and uncordon it')
   .argument('[node]', 'the node (default: only show which nodes have moved, and which is next)')
-  .option('--back', 'move it from Subnetes to Flannel')
+  .option('--back', 'move the node back from Subnetes to Flannel')
   .option(
     '--restart-with <command>',
     "shell command that restarts the node $NODE: 'ssh $NODE sudo reboot' (default: you restart it)",
@@ -266,16 +277,12 @@ command('suggest', 'write NetworkPolicies that allow the connections that a name
 program
   .command('migrate')
   .description("convert another network plugin's resources, and list what has no counterpart")
-  .addArgument(
-    new Argument('<plugin>', 'the plugin that the resources belong to').choices([
-      'kube-ovn',
-      'ovn-kubernetes',
-      'calico',
-      'cilium',
-      'metallb',
-    ] satisfies readonly PluginName[]),
-  )
+  .addArgument(new Argument('<plugin>', 'the plugin that the resources belong to').choices(plugins))
   .argument('<path...>', 'files, folders, or - for standard input')
+  // Commander reports the missing path before it looks at the plugin.
+  .configureOutput({
+    outputError: (text, write) => write(program.args[1]?.toLowerCase() === 'flannel' ? flannelAdvice : printable(text)),
+  })
   .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'))
   .option('-n, --namespace <name>', 'namespace of objects without one (default: default)')
   .option('--api-servers <addresses>', 'addresses or networks of the API servers (default: from the files)', list)
@@ -307,14 +314,14 @@ command('ipam', 'show address usage, owners, duplicates and leaks; exits with 1 
     run<IpamFlags>(async (all) => (await import('./commands/ipam.ts')).ipam(search, all))(flags),
   );
 
-command('decisions', 'map the numbers in exported policy decisions to policies; exits with 1 if one is unknown')
+command('decisions', 'map the numbers in exported policy decisions to policies; exits with 1 if a number is unknown')
   .argument('[number...]', 'observationPointId of a record (default: list all policies)')
   .option('-n, --namespace <name>', 'namespace to search, if you may not read the policies of all namespaces')
   .action(async (numbers: readonly string[], flags: DecisionsFlags) =>
     run<DecisionsFlags>(async (all) => (await import('./commands/decisions.ts')).decisions(numbers, all))(flags),
   );
 
-command('topology', 'show a map of the network in your browser, with egress paths and problems')
+command('topology', 'draw a diagram of the network in your browser, with egress paths and problems')
   .argument('[path...]', 'manifests to show instead of a cluster')
   .option('--plan <path...>', 'manifests whose changes the map shows')
   .option('--trace <file...>', 'output of subnetes trace -o json to show on the map; - for standard input')
@@ -347,6 +354,7 @@ program.commands
   .find((each) => each.name() === 'completion')
   ?.description('print the completion script for your shell: source <(subnetes completion bash)');
 addExamples(program);
+arrangeHelp(program);
 // kubectl asks a program of this name to complete "kubectl subnetes …".
 const [node = '', path = '', ...typed] = process.argv;
 const completes = basename(path) === 'kubectl_complete-subnetes';

@@ -16,11 +16,11 @@ const alone = (flag: string, description: string): Option =>
 export function addConnectCommands({ command, run, timeout }: CommandTools): void {
   withPeer(command('connect', 'connect this cluster with another one, so that their Vpcs can be peered'))
     .option('--name <name>', 'name for this cluster, if it has none yet (default: that of the context)')
-    .option('--peer-name <name>', 'the same for the other cluster')
+    .option('--peer-name <name>', 'name for the other cluster, if it has none yet')
     .option('--server <url>', "this API server's address for the other cluster (default: that of the kubeconfig)")
     .option('--peer-server <url>', "the other API server's address for this cluster")
     .addOption(alone('--invite <file>', 'write an invitation for the admin of the other cluster'))
-    .addOption(alone('--accept <file>', "accept that admin's invitation"))
+    .addOption(alone('--accept <file>', 'accept an invitation from the admin of the other cluster'))
     .option('--new-token', 'revoke the tokens and issue new ones')
     .option('--dry-run', 'print the objects as YAML and change nothing')
     .addOption(timeout('2m'))

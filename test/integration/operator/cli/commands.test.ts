@@ -54,6 +54,9 @@ describe('subnetes', function () {
       [['instal'], /install/],
       [['install', '--timeout', '5x'], /90s/],
       [['status', '-o', 'yaml'], /text, json/],
+      [['why'], /subnetes why pod web-0/],
+      [['check'], /subnetes check connectivity/],
+      [['migrate', 'flannel'], /subnetes move/],
     ] as const) {
       const { code, stderr } = await subnetes(args);
       assert.equal(code, 2, stderr);
@@ -62,11 +65,14 @@ describe('subnetes', function () {
   });
 
   it('has an example in the help of every command, with flags that the command has', async () => {
-    const listed = (await subnetes(['--help'])).stdout.split('Commands:')[1]?.match(/(?<=^ {2})[a-z]+/gm) ?? [];
+    const { stdout } = await subnetes(['--help']);
+    assert.doesNotMatch(stdout, /^Commands:|exits with/m, 'give each command a group in help.ts');
+    const listed = stdout.match(/(?<=^ {2})[a-z]+/gm) ?? [];
     assert.ok(listed.length > 15, listed.join());
     for (const name of listed.filter((one) => !['help', 'complete'].includes(one))) {
       const [usage = '', examples = ''] = (await subnetes([name, '--help'])).stdout.split('Examples:');
       assert.ok(examples.includes(`subnetes ${name}`), name);
+      assert.doesNotMatch(usage, /Cluster options:.*\nOptions:/s);
       for (const flag of examples.match(/(?<= )--?[a-z-]+/g) ?? [])
         assert.ok(usage.includes(` ${flag}`), `${name} ${flag}`);
     }
