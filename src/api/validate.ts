@@ -7,6 +7,7 @@ import { type KindName, specFields } from './generated/kinds.ts';
 import { ruleTrees } from './generated/rules.ts';
 import type { Kinds } from './generated/types.ts';
 import { validators as generated } from './generated/validators.ts';
+import { mixUpMessage } from './mix-ups.ts';
 import { mostWrong, nearest } from './nearest.ts';
 import { brokenChanges, brokenRules, emptyFields } from './rules.ts';
 
@@ -56,7 +57,7 @@ export function causedViolations(kind: KindName, object: unknown): readonly Caus
   return [
     ...nameViolations(object.metadata),
     ...emptyFields(ruleTrees[kind], object),
-    ...found(kind, complete).map((each) => (each.unknownField ? withMeantField(kind, complete, each) : each)),
+    ...found(kind, complete).map((each) => withAdvice(kind, complete, object, each)),
   ];
 }
 
@@ -68,20 +69,45 @@ export function causedViolations(kind: KindName, object: unknown): readonly Caus
 export const changeViolations = (kind: KindName, stored: unknown, next: unknown): readonly Violation[] =>
   brokenChanges(ruleTrees[kind], stored, next);
 
+/** The value at a path. A key of a user's own, such as a label, may hold dots: then there is no such place. */
+const placeAt = (object: object, path: string): Record<string, unknown> | undefined =>
+  [...path.matchAll(/[^.[\]]+/g)].reduce<Record<string, unknown> | undefined>(
+    (value, [step]) => value?.[step] as Record<string, unknown> | undefined,
+    object as Record<string, unknown>,
+  );
+
+/** Improves the message about an unknown field or a wrong type. `object` is `written` with its defaults. */
+function withAdvice(kind: KindName, object: object, written: object, mistake: Found): Found {
+  const { wantedType, ...plain } = mistake;
+  if (!plain.unknownField && wantedType === undefined) return plain;
+  const message =
+    mixUpMessage(kind, plain.path) ?? (wantedType === 'object' ? modeMessage(kind, object, plain.path) : undefined);
+  if (message !== undefined) return { ...plain, message };
+  return plain.unknownField ? withMeantField(kind, object, written, plain) : plain;
+}
+
+/** Recognises `dhcp: Enabled` and `dhcp: true`, where the value belongs into the object's field `mode`. */
+function modeMessage(kind: KindName, object: object, path: string): string | undefined {
+  const [, parent = '', name = ''] = /^(.*)\.(\w+)$/.exec(path) ?? [];
+  const changed = structuredClone(object);
+  const place = placeAt(changed, parent);
+  const value = place?.[name];
+  const mode = typeof value === 'boolean' ? (value ? 'Enabled' : 'Disabled') : value;
+  if (place === undefined || typeof mode !== 'string') return undefined;
+  place[name] = { mode };
+  const isRefused = found(kind, changed).some((each) => each.path === `${path}.mode`);
+  return isRefused ? undefined : `must be an object: write ${name}: {mode: ${mode}}`;
+}
+
 /** Names the field that was meant, if the kind has one of nearly the same name in that place. */
-function withMeantField(kind: KindName, object: object, unknown: Found): Found {
+function withMeantField(kind: KindName, object: object, written: object, unknown: Found): Found {
   const { path, field: name = '' } = unknown;
   const parent = path.slice(0, Math.max(0, path.length - name.length - 1));
-  const steps = [...parent.matchAll(/[^.[\]]+/g)].map(([step]) => step);
   /** Whether a field can be there; with another value for it, whether that is right, too. */
   const fits = (candidate: string, valueFor?: (value: unknown) => unknown): boolean => {
     const changed = structuredClone(object) as Record<string, unknown>;
-    // A key of a user's own, such as a label, may hold dots: then there is no such place.
-    const place = steps.reduce<Record<string, unknown> | undefined>(
-      (value, step) => value?.[step] as Record<string, unknown> | undefined,
-      changed,
-    );
-    if (place === undefined || Object.hasOwn(place, candidate)) return false;
+    const place = placeAt(changed, parent);
+    if (place === undefined || Object.hasOwn(placeAt(written, parent) ?? {}, candidate)) return false;
     place[candidate] = valueFor ? valueFor(place[name]) : place[name];
     const meant = parent === '' ? candidate : `${parent}.${candidate}`;
     return !found(kind, changed).some(
@@ -116,6 +142,8 @@ interface Found extends CausedViolation {
   readonly unknownField: boolean;
   /** The name of such a field, which may hold dots. */
   readonly field?: string;
+  /** The JSON type that a value of the wrong type should have. */
+  readonly wantedType?: string;
 }
 
 const limits: ReadonlySet<string> = new Set(['maxItems', 'maxLength', 'maxProperties']);
@@ -184,6 +212,7 @@ function violation(error: ValidatorError): Found {
     case 'type':
       return {
         ...known,
+        wantedType: String(params.type),
         message: `has the wrong type: write ${typeCures[String(params.type)] ?? String(params.type)}`,
       };
     case 'uniqueItems':
@@ -205,7 +234,7 @@ function violation(error: ValidatorError): Found {
 
 /** What to write instead of a value of another type. */
 export const typeCures: Readonly<Record<string, string>> = {
-  object: 'an object, with its fields on lines of their own',
+  object: 'an object, in the form {field: value}',
   array: 'a list, for example [a, b]',
   string: 'text, in quotes if it looks like a number, a date or yes and no',
   integer: 'a whole number without quotes',

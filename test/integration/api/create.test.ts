@@ -170,7 +170,11 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     {
       title: 'blackhole: false',
       spec: route({ destination: '10.0.0.0/8', blackhole: false }),
-      says: ['remove the field'],
+      says: ['exactly one of nextHops'],
+    },
+    {
+      title: 'switches that are false beside a next hop',
+      spec: route({ source: '10.0.0.0/8', nextHops: ['10.1.0.9'], blackhole: false, forwarding: false }),
     },
     {
       title: 'a next hop of another family than the destination',
@@ -534,7 +538,12 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     { title: 'an MTU too small for IPv6', spec: subnet({ mtu: 1279 }), says: ['greater than or equal to 1280'] },
     { title: 'an MTU as text', spec: subnet({ mtu: '1400' }), says: ['spec.mtu', 'integer'] },
     { title: 'a default Subnet', spec: subnet({ default: true }) },
-    { title: 'default: false', spec: subnet({ default: false }), says: ['remove the field'] },
+    { title: 'default: false', spec: subnet({ default: false, namespaceSelector: {} }) },
+    {
+      title: "a Gateway's name as the router's address",
+      spec: subnet({ gateways: ['edge'] }),
+      says: ['egress.gateways'],
+    },
     {
       title: 'default with a selector',
       spec: subnet({ default: true, namespaceSelector: {} }),
@@ -1218,8 +1227,9 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     {
       title: 'unlimited: false',
       spec: rule({ cidrs: ['10.9.0.0/24'], unlimited: false }),
-      says: ['remove the field'],
+      says: ['rate', 'unlimited'],
     },
+    { title: 'unlimited: false beside a rate', spec: rule({ cidrs: ['10.9.0.0/24'], rate: '1M', unlimited: false }) },
     {
       title: 'a rule with a burst without a rate',
       spec: rule({ cidrs: ['10.9.0.0/24'], unlimited: true, burst: '1M' }),

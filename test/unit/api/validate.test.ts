@@ -37,6 +37,39 @@ describe('violations', () => {
     assert.deepEqual(paths({ ...written({}), specs: {} }), ['specs']);
   });
 
+  it('says what was meant by a field that is written as in a related kind', () => {
+    for (const [kind, spec, advice] of [
+      ['Subnet', { vpc: 'a', cidr: '10.1.0.0/24' }, /spec.cidr .*write cidrs/],
+      ['Subnet', { ...web, priorty: 1 }, /write priority/],
+      ['Subnet', { ...web, dhcp: true }, /write dhcp: \{mode: Enabled\}/],
+      ['Subnet', { ...web, isolation: 'Private' }, /write isolation: \{mode: Private\}/],
+      ['Subnet', { ...web, isolation: 'Secret' }, /write an object/],
+      ['Subnet', { ...web, egress: 'Gateway' }, /mode: Centralized/],
+      ['Subnet', { ...web, isolation: { mode: 'Private', allowFrom: ['db'] } }, /\{subnet: NAME\}/],
+      ['Vpc', { cidrs: ['10.1.0.0/16'] }, /create a Subnet/],
+      ['Vpc', { routes: [] }, /write staticRoutes/],
+      ['VpcClaim', { staticRoutes: [] }, /write routes/],
+      ['VpcClaim', { subnets: [{ name: 'a', egress: { mode: 'Centralized' } }] }, /egress: Gateway/],
+      ['VpcClaim', { subnets: [{ name: 'a', allowFrom: [{ subnet: 'b' }] }] }, /plain name/],
+    ] as const)
+      assert.match(describeViolations(violations(kind, { spec })), advice);
+  });
+
+  it('treats a switch that is false as absent', () => {
+    for (const [kind, spec, isRight] of [
+      ['IP', { subnet: 'a', floating: false, mac: '0a:00:00:00:00:01' }, true],
+      ['IP', { subnet: 'a', floating: false, qos: { egress: { rate: '1M' } } }, false],
+      [
+        'ProviderNetwork',
+        { staticRoutes: false, uplinks: [{ interface: 'eth1', routed: false, shared: false }] },
+        true,
+      ],
+      ['ProviderNetwork', { uplinks: [{ routed: true, shared: false }] }, true],
+      ['ProviderNetwork', { uplinks: [{ routed: false }] }, false],
+    ] as const)
+      assert.equal(violations(kind, { spec }).length === 0, isRight, JSON.stringify(spec));
+  });
+
   it('lets an object from an API server have fields of a newer version', () => {
     assert.deepEqual(paths(stored(withDefaults('Subnet', { ...web, multicast: {} }))), []);
   });
@@ -49,7 +82,7 @@ describe('violations', () => {
   it('names the field, also below lists', () => {
     assert.deepEqual(paths(written({ cidrs: ['10.1.0.5/24'] })), ['spec.cidrs[0]']);
     assert.deepEqual(paths(written({ isolation: { mode: 'Secret' } })), ['spec.isolation.mode']);
-    assert.deepEqual(paths(written({ default: false })), ['spec.default']);
+    assert.deepEqual(paths(written({ default: 'no' })), ['spec.default']);
     assert.deepEqual(paths(written({ mtu: '1400' })), ['spec.mtu']);
     assert.deepEqual(paths(written({ excludes: ['10.1.0.5', '10.1.0.5'] })), ['spec.excludes']);
     assert.deepEqual(paths(written({ gateways: ['10.2.0.1'] })), ['spec.gateways']);
