@@ -3,7 +3,7 @@ import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promise
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { embedded, embeddedPrograms } from '../operator/cli/embedded.ts';
+import { bundleEmbedded, embeddedPrograms } from '../operator/cli/embedded.ts';
 import { npmLicences } from './licences.ts';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
@@ -33,16 +33,20 @@ export async function bundleCommand(): Promise<readonly string[]> {
     },
   });
   const files = new Map<string, Uint8Array>(outputFiles.map(({ path, contents }) => [basename(path), contents]));
-  for (const name of ['page.html', 'page.css', 'traffic.css'])
+  for (const name of ['page.html', 'page.css', 'diagram.css', 'traffic.css'])
     files.set(name, await readFile(join(root, 'operator/cli/topology', name)));
-  for (const name of Object.keys(embeddedPrograms) as (keyof typeof embeddedPrograms)[])
-    files.set(name, Buffer.from(await embedded(name)));
-  files.set('LICENSE.npm', Buffer.from(await npmLicences(Object.keys(metafile.inputs))));
+  const sources = Object.keys(metafile.inputs);
+  for (const name of Object.keys(embeddedPrograms) as (keyof typeof embeddedPrograms)[]) {
+    const program = await bundleEmbedded(name);
+    files.set(name, Buffer.from(program.text));
+    sources.push(...program.sources);
+  }
+  files.set('LICENSE.npm', Buffer.from(await npmLicences(sources)));
   await mkdir(folder, { recursive: true });
   await Promise.all([...files].map(([name, contents]) => replace(name, contents)));
   const old = (await readdir(folder)).filter((name) => !files.has(name));
   await Promise.all(old.map((name) => rm(join(folder, name), { recursive: true, force: true })));
-  return Object.keys(metafile.inputs);
+  return sources;
 }
 
 async function replace(name: string, contents: Uint8Array): Promise<void> {

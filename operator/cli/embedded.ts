@@ -1,5 +1,6 @@
 /** Programs that the command carries and that run elsewhere: in a browser or in a pod. Each is bundled into one file. */
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** By the name of the bundle in dist/cli. */
@@ -14,18 +15,29 @@ export const embeddedPrograms = {
 /** The text of a program. The built command reads it from its own folder; the sources bundle it now. */
 export async function embedded(name: keyof typeof embeddedPrograms): Promise<string> {
   if (!import.meta.url.endsWith('.ts')) return readFile(new URL(name, import.meta.url), 'utf8');
+  return (await bundleEmbedded(name)).text;
+}
+
+/** Bundles a program from its sources. Their paths tell which licences the bundle needs. */
+export async function bundleEmbedded(
+  name: keyof typeof embeddedPrograms,
+): Promise<{ readonly text: string; readonly sources: readonly string[] }> {
   const { entry, platform } = embeddedPrograms[name];
   const { build } = await import('esbuild');
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: [fileURLToPath(new URL(entry, import.meta.url))],
     // The bundle names its sources relative to this folder, wherever the build was started.
     absWorkingDir: fileURLToPath(new URL('.', import.meta.url)),
     bundle: true,
     write: false,
+    metafile: true,
     format: 'esm',
     platform,
     target: platform === 'node' ? 'node20' : 'es2022',
     logLevel: 'warning',
   });
-  return outputFiles[0]!.text;
+  return {
+    text: outputFiles[0]!.text,
+    sources: Object.keys(metafile.inputs).map((path) => join('operator/cli', path)),
+  };
 }

@@ -53,7 +53,7 @@ export async function serveTopology(
 ): Promise<void> {
   const read = (name: string) => readFile(new URL(name, import.meta.url), 'utf8');
   const pages = new Map([['page.js', await embedded('page.js')]]);
-  for (const name of ['page.html', 'page.css', 'traffic.css']) pages.set(name, await read(name));
+  for (const name of ['page.html', 'page.css', 'diagram.css', 'traffic.css']) pages.set(name, await read(name));
   const data = new PageData(source);
   const server = createServer((request, response) => {
     answer(data, pages, request, response).catch((error: unknown) => {
@@ -166,6 +166,7 @@ export async function pictureOf({
   const now = new Date();
   const picture = {
     ...topology(stored ? observe(objects) : simulate(objects), name, now),
+    ...(stored ? {} : { fromManifests: true }),
     ...(traces ? { traces: traces.map(traceOverlay) } : {}),
     ...(traffic ? { traffic: mapOf(traffic, objects) } : {}),
   };

@@ -227,6 +227,8 @@ export interface TraceOverlay {
 
 /** Everything that the page shows. */
 export interface Picture extends Topology {
+  /** Present if the objects come from files, so that their state is only predicted. */
+  readonly fromManifests?: boolean;
   readonly plan?: PlanOverlay;
   readonly traces?: readonly TraceOverlay[];
   readonly traffic?: TrafficMap;

@@ -68,7 +68,7 @@ function many(): readonly ManifestObject[] {
   return objects;
 }
 
-describe('the topology page in a browser', function () {
+describe("the topology page's table in a browser", function () {
   this.timeout(120_000);
   const open = servedPages();
 
@@ -85,7 +85,7 @@ describe('the topology page in a browser', function () {
       present: { version: async () => String(version), objects: async () => present, close: async () => {} },
       ...more,
     };
-    const page = await open(source);
+    const page = await open(source, '#form=table');
     await page.until('!!document.querySelector(".map .row .k")');
     const replace = (next: readonly ManifestObject[]) => {
       present = next;
@@ -96,7 +96,7 @@ describe('the topology page in a browser', function () {
 
   /** Follows a link that selects an object. The page has drawn it when this returns: its listener was added first. */
   async function select(page: Page, key: string, view = ''): Promise<void> {
-    const hash = new URLSearchParams({ view, sel: key, link: crypto.randomUUID() });
+    const hash = new URLSearchParams({ view, form: 'table', sel: key, link: crypto.randomUUID() });
     await page.evaluate(`new Promise((resolve) => {
       addEventListener('hashchange', () => resolve(), { once: true });
       location.hash = ${JSON.stringify(String(hash))};
@@ -152,7 +152,7 @@ describe('the topology page in a browser', function () {
 
   it('says first whether everything is all right, then how a pod gets out', async () => {
     const { page, replace } = await show(few);
-    assert.match(await page.text('.say'), /Everything works/);
+    assert.match(await page.text('.say'), /Preview of manifests/);
     await isSound(page);
     await page.click('[data-k="workload/shop-db/web"]');
     assert.match(await page.text('.side'), /leaves by its own node/);
@@ -341,6 +341,8 @@ describe('the topology page in a browser', function () {
       for (const key of ['', `vpc/${evil}`, `subnet/${evil}2`, `other/MirrorSession//${evil}`]) {
         await select(page, key, view);
         assert.match(await page.text(), /<img src=x/);
+        await page.click('#forms [data-form=""]');
+        assert.match(await page.text('.diagram'), /<img src=x/);
       }
     }
     await page.press('/', 'i', 'm', 'g');

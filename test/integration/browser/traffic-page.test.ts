@@ -130,7 +130,7 @@ describe('the map of traffic in a browser', function () {
     assert.equal((await all(page, '.port.on')).length, 2);
     await keep(page, 'policy');
     await page.click('.views [value=""]');
-    await page.until('document.querySelector(".map .row .k")?.offsetParent && document.querySelector(".talks").hidden');
+    await page.until('document.querySelector(".map .k")?.offsetParent && document.querySelector(".talks").hidden');
     await page.click('.views [value=traffic]');
     await page.until('document.querySelector(".say").innerText.includes("dropped")');
     assert.deepEqual(page.complaints, []);

@@ -21,7 +21,7 @@ const url = await new Promise<string>((resolve, reject) => {
 const browser = await Browser.start();
 try {
   const page = await browser.open(`${url}#${VIEW}`, width, 1400);
-  await page.until('!!document.querySelector(".map .row")');
+  await page.until('!!document.querySelector(".map .k")');
   const bottom = await page.evaluate(
     'Math.max(...[...document.querySelectorAll(".map > *, .side > *")].map((each) => each.getBoundingClientRect().bottom))',
   );

@@ -35,8 +35,10 @@ export function drawFilters({ model: { picture, vpcs }, state }: View): void {
   options('health', 'Any health', ['with problems', 'nearly full']);
   element('#cluster').textContent = picture.cluster;
   element('.views').hidden = !picture.plan && !picture.traces && !picture.traffic;
-  for (const button of elements<HTMLButtonElement>('.top .views button'))
+  for (const button of elements<HTMLButtonElement>('.top .v'))
     button.setAttribute('aria-pressed', String(state.view === button.value));
+  for (const button of elements('#forms button'))
+    button.setAttribute('aria-pressed', String(state.form === button.dataset.form));
   element('.views [value=plan]').hidden = !picture.plan;
   element('.views [value=trace]').hidden = !picture.traces;
   element('.views [value=traffic]').hidden = !picture.traffic;
@@ -121,8 +123,11 @@ function healthHeadline(view: View): string {
     plural(picture.gateways.length, 'Gateway'),
     plural(pods.size, 'pod'),
   ];
-  return `<h1>${mark(problems[0]?.severity ?? 'good')} ${list(counts) || 'Everything works'}</h1>
-    ${soft(`${sizes.join(', ')}; as of ${picture.at.slice(11, 19)} UTC`)}<ol class="list">${rows.join('')}</ol>`;
+  const [sign, verdict, origin] = picture.fromManifests
+    ? [undefined, 'Preview of manifests', 'read from files, not checked against a cluster']
+    : (['good', 'Everything works', `as of ${picture.at.slice(11, 19)} UTC`] as const);
+  return `<h1>${mark(problems[0]?.severity ?? sign)} ${list(counts) || verdict}</h1>
+    ${soft(`${sizes.join(', ')}; ${origin}`)}<ol class="list">${rows.join('')}</ol>`;
 }
 
 /** A line of the list, in HTML. A click selects the first of its objects. */

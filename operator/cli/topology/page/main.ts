@@ -3,9 +3,11 @@
 import type { TrafficMap } from '../../../../src/explain/page/map-data.ts';
 import type { Picture } from '../../../../src/explain/page/topology-data.ts';
 import { drawDetails } from './details.ts';
-import { element, elements } from './format.ts';
+import { drawDiagram } from './diagram.ts';
+import { neighbour, restorePlace } from './focus.ts';
+import { element } from './format.ts';
 import { drawFilters, drawHeadline } from './headline.ts';
-import { drawMap } from './map.ts';
+import { drawTable } from './map.ts';
 import { Model } from './model.ts';
 import { drawHits } from './search.ts';
 import { parameter, readState, type State, writeState } from './state.ts';
@@ -34,12 +36,14 @@ function draw(): void {
   drawFilters(view);
   const shown = state.view === 'traffic' ? traffic : undefined;
   element('.map').hidden = shown !== undefined;
+  element('#forms').hidden = shown !== undefined;
   element('.talks').hidden = shown === undefined;
   if (shown) drawTraffic(shown, state);
   else {
     drawHeadline(view);
-    drawMap(view, focused);
+    (state.form === 'table' ? drawTable : drawDiagram)(view);
     drawDetails(view);
+    restorePlace(state.sel, focused);
   }
   const { length } = model.problems;
   document.title = `${length > 0 ? `(${length}) ` : ''}${picture.cluster} · Subnetes`;
@@ -99,19 +103,6 @@ function selectNextProblem(): void {
   const keys = (model?.problems ?? []).flatMap(({ things }) => things[0]?.key ?? []);
   const next = keys[(keys.indexOf(readState().sel) + 1) % keys.length];
   if (next !== undefined) go({ view: '', sel: next });
-}
-
-/** The button that an arrow key moves to: up and down by row, left and right along the path. */
-function neighbour(here: HTMLElement, key: string): HTMLElement | undefined {
-  const rows = elements('.map .row')
-    .map((row) => elements('.k', row))
-    .filter((row) => row.length > 0);
-  const y = rows.findIndex((row) => row.includes(here));
-  const step = key === 'ArrowUp' || key === 'ArrowLeft' ? -1 : 1;
-  if (key === 'ArrowLeft' || key === 'ArrowRight') return rows[y]?.[rows[y].indexOf(here) + step];
-  const distance = (button: HTMLElement) =>
-    Math.abs(button.getBoundingClientRect().left - here.getBoundingClientRect().left);
-  return rows[y + step]?.reduce((best, each) => (distance(each) < distance(best) ? each : best));
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -181,6 +172,9 @@ search.addEventListener('keydown', (event) => {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
   event.preventDefault();
   suggest(chosen + (event.key === 'ArrowDown' ? 1 : -1));
+});
+addEventListener('resize', () => {
+  if (document.querySelector('.map:not([hidden]) .diagram')) draw();
 });
 addEventListener('popstate', draw);
 addEventListener('hashchange', draw);

@@ -1,8 +1,9 @@
-/** Draws the picture: a row for each Subnet, from the outside on the left to the pods on the right. */
+/** Draws the table: a row for each Subnet, from the outside on the left to the pods on the right. */
 import { parseCidr } from '../../../../src/net/cidr.ts';
 import { button, empty, podCount, podsCell } from './cells.ts';
 import { drawPeeringLines, type Passage, passageCells, passagesOf, peeringRow } from './connections.ts';
-import { count, element, elements, esc, list, plural, soft, sum } from './format.ts';
+import { nearlyFull, shownOf, usedShare } from './filters.ts';
+import { count, element, elements, esc, list, plural, soft } from './format.ts';
 import { activeNode, type Gateway, type Lane, type Subnet } from './model.ts';
 import { claimRows, unmanagedSection } from './tenancy.ts';
 import { nodesKey, type View } from './view.ts';
@@ -17,45 +18,15 @@ const heads = [
   'Addresses used',
   'Pods, by workload',
 ];
-/** The share of its addresses from which a Subnet is nearly full. */
-const nearlyFull = 0.85;
 
-/** The object that was selected at the last drawing. */
-let scrolledTo = '';
-
-/** @param focused the key of the button that the Tab key reaches */
-export function drawMap(view: View, focused: string | undefined): void {
-  const { model, state, trace } = view;
-  const isTouched = ({ key }: { readonly key: string }): boolean =>
-    model.isTouched(key) || (!!trace && view.lit.has(key));
-  const onlyTouched = (model.plan || trace) && !state.all;
-  const chosen = model.vpcs
-    .filter(({ name }) => !state.vpc || name === state.vpc)
-    .map((vpc) => ({ vpc, lanes: model.lanes(vpc.name), peerings: model.peeringsOf(vpc.name) }));
-  const touched = chosen.filter(
-    ({ vpc, lanes, peerings }) =>
-      !onlyTouched ||
-      (model.plan && isTouched(vpc)) ||
-      [...peerings, ...lanes.flatMap((lane) => [...lane.subnets, ...lane.gateways, ...lane.passages])].some(isTouched),
-  );
-  const vpcs = touched
-    .map(({ vpc, lanes, peerings }) => ({
-      name: vpc.name,
-      lanes: lanes.flatMap((lane) => filtered(view, lane)),
-      peerings: peerings.filter((each) => passes(view, each)),
-    }))
-    .filter(({ lanes, peerings }) => lanes.length + peerings.length > 0);
-  const shown = sum(
-    vpcs.flatMap(({ lanes }) => lanes),
-    ({ subnets }) => subnets.length,
-  );
-  const hidden = chosen.length - touched.length;
+export function drawTable(view: View): void {
+  const { vpcs, filterNote, untouchedNote, showsLoose } = shownOf(view);
+  element('.map').setAttribute('role', 'grid');
   element('.map').innerHTML = [
     `<div class="row heads" role="row">${heads.map((head) => `<span role="columnheader">${head}</span>`).join('')}</div>`,
-    state.vpc || state.ns || state.health
-      ? `<p class="note">${shown} of ${plural(model.subnets.length, 'Subnet')} shown. <button class="link" data-go="vpc,ns,health">Show all</button></p>`
-      : '',
-    ...vpcs.map(({ name, lanes, peerings }) => {
+    filterNote,
+    ...vpcs.map(({ vpc: { name }, lanes, peerings }) => {
+      if (lanes.length + peerings.length === 0) return '';
       const rows = [
         ...lanes.map((lane, index) => laneRows(view, lane, index === 0)),
         ...peerings.map((peering, index) => peeringRow(view, peering, name, lanes.length + index === 0)),
@@ -67,17 +38,11 @@ export function drawMap(view: View, focused: string | undefined): void {
       ];
       return `<section class="vpc" role="rowgroup" aria-label="Vpc ${esc(name)}">${rows.join('')}</section>`;
     }),
-    unmanagedSection(view, (subnet) => !state.vpc && passes(view, subnet) && (!onlyTouched || isTouched(subnet))),
-    hidden > 0
-      ? `<p class="note">${plural(hidden, 'other Vpc')} not touched. <button class="link" data-all="1">Show</button></p>`
-      : '',
+    unmanagedSection(view, showsLoose),
+    untouchedNote,
   ].join('');
   countHiddenWorkloads();
   drawPeeringLines(view);
-  const buttons = elements('.map .k');
-  (buttons.find(({ dataset }) => dataset.k === focused) ?? buttons[0])?.setAttribute('tabindex', '0');
-  if (state.sel !== scrolledTo) scrollToSelected();
-  scrolledTo = state.sel;
   for (const cell of elements('.map .row > :not([role])'))
     cell.setAttribute('role', cell.matches('.tree') ? 'presentation' : 'gridcell');
 }
@@ -93,39 +58,6 @@ function countHiddenWorkloads(): void {
   );
   for (const [label, number] of hidden) if (label && number > 0) label.textContent = `+${number}`;
 }
-
-/** What is in sight stays where it is. */
-function scrollToSelected(): void {
-  const selected = document.querySelector('.map [aria-current=true]') ?? document.querySelector('.map .here');
-  if (!selected) return;
-  const [at, box] = [selected.getBoundingClientRect(), element('.map').getBoundingClientRect()];
-  if (at.top < box.top + 40 || at.bottom > box.bottom - 20)
-    selected.scrollIntoView({ block: 'center', behavior: 'instant' });
-}
-
-/** A lane with the Subnets that pass the filters; nothing if neither they nor its Gateways do. */
-function filtered(view: View, lane: Lane): readonly Lane[] {
-  const { model, state } = view;
-  const { ns, health } = state;
-  const subnets = lane.subnets.filter((subnet) => {
-    const workloads = model.workloadsOf(subnet.name);
-    if (ns && !workloads.some(({ namespace }) => namespace === ns)) return false;
-    if (health === 'with problems') return model.severityOf(subnet.key) || workloads.some(({ waiting }) => waiting > 0);
-    return health !== 'nearly full' || usedShare(subnet) >= nearlyFull;
-  });
-  const passages = lane.passages.filter((each) =>
-    ns && !health ? model.workloadsUsing(each).some(({ namespace }) => namespace === ns) : passes(view, each),
-  );
-  const isShown = subnets.length + passages.length > 0 || lane.gateways.some((each) => passes(view, each));
-  return isShown ? [{ ...lane, subnets, passages }] : [];
-}
-
-/** Whether the filters show an object that has no pods or addresses of its own. */
-const passes = ({ model, state: { ns, health } }: View, { key }: { readonly key: string }): boolean =>
-  !ns && (!health || (health === 'with problems' && model.severityOf(key) !== undefined));
-
-/** An IPv6 range is never full, and gets a sliver. */
-const usedShare = ({ ipv4 }: Subnet): number => (ipv4 ? Number(ipv4.used) / Number(ipv4.total) || 0 : 0.02);
 
 function laneRows(view: View, lane: Lane, isFirst: boolean): string {
   const { model, state, lit } = view;

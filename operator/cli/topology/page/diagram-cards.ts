@@ -1,0 +1,138 @@
+/** The boxes of the diagram. Each knows its height, so that the layout needs no measurement in the browser. */
+import { button, podCount } from './cells.ts';
+import { nearlyFull, type ShownVpc, usedShare } from './filters.ts';
+import { esc, list, plural, soft, sum } from './format.ts';
+import { activeNode, type Egress, type Floating, type Gateway, keyOf, type Peering, type Subnet } from './model.ts';
+import { nodesKey, type View } from './view.ts';
+
+interface Piece {
+  readonly html: string;
+  readonly height: number;
+}
+
+export interface Card extends Piece {
+  /** Cards with the same id are drawn once in each panel. */
+  readonly id: string;
+}
+
+/** In pixels, as diagram.css has them: a line of text, the padding and border of a card, and the gap above a nested card. */
+const sizes = { line: 20, frame: 14, gap: 6 } as const;
+/** Longer lists of Subnets, Egresses and floating IPs are folded. */
+const maxListed = 4;
+
+const line = (...parts: readonly string[]): Piece => ({ html: `<p>${parts.join('')}</p>`, height: sizes.line });
+const text = (words: string, style = 'soft'): string =>
+  `<span class="text ${style}" title="${esc(words)}">${esc(words)}</span>`;
+const addressLines = (all: readonly string[]): readonly Piece[] => all.map((each) => line(text(each, 'ip')));
+
+function card({ model, lit }: View, id: string, style: string, pieces: readonly Piece[]): Card {
+  const state = `${lit.has(id) ? ' on' : ''}${model.severityOf(id) === 'broken' ? ' cut' : ''}`;
+  return {
+    id,
+    html: `<div class="card ${style}${state}">${pieces.map(({ html }) => html).join('')}</div>`,
+    height: sizes.frame + sum(pieces, ({ height }) => height),
+  };
+}
+
+/** A folded list still shows the objects that are selected, changed or have a problem. */
+function folded<T extends { readonly key: string }>(
+  { model, state, lit }: View,
+  id: string,
+  all: readonly T[],
+  draw: (each: T) => Piece,
+): readonly Piece[] {
+  if (all.length <= maxListed) return all.map(draw);
+  const isOpen = state.open.split(',').includes(id);
+  const shown = all.filter(
+    ({ key }, index) =>
+      isOpen || index < maxListed - 1 || lit.has(key) || model.severityOf(key) || model.isTouched(key),
+  );
+  if (!isOpen && shown.length === all.length) return all.map(draw);
+  const label = isOpen ? 'Show fewer' : `Show ${all.length - shown.length} more`;
+  const toggle = `<button class="k link" data-open="${esc(id)}" data-k="fold/${esc(id)}" tabindex="-1" aria-expanded="${isOpen}">${label}</button>`;
+  return [...shown.map(draw), line(toggle)];
+}
+
+function egressText({ egress, problem }: Subnet): string {
+  if (problem?.type === 'Accepted') return 'not in effect';
+  return {
+    gateways: `via ${list(egress.gateways)}`,
+    node: 'via the nodes',
+    physical: 'underlay',
+    nothing: 'no egress',
+  }[egress.path.through];
+}
+
+function subnetPiece(view: View, subnet: Subnet): Piece {
+  const { key, name, cidrs, isolation } = subnet;
+  const share = usedShare(subnet);
+  const facts = [plural(podCount(view.model.workloadsOf(name)), 'pod'), egressText(subnet)];
+  const { html, height } = card(view, key, view.lit.has(key) ? 'subnet here' : 'subnet', [
+    line(button(view, key, name), isolation.mode === 'Private' ? soft('private') : ''),
+    ...addressLines(cidrs),
+    line(text(facts.join(' · '))),
+    ...(share >= nearlyFull ? [line(text(`${Math.round(share * 100)} % of addresses used`, 'risk'))] : []),
+  ]);
+  return { html, height: height + sizes.gap };
+}
+
+export function vpcCard(view: View, { vpc, lanes, underlay, peerings }: ShownVpc): Card {
+  const subnets = [...lanes.flatMap((lane) => lane.subnets), ...underlay];
+  const claims = (view.model.picture.claims ?? [])
+    .filter((claim) => subnets.some(({ name }) => claim.subnets.includes(name)))
+    .map((claim) => ({ key: keyOf({ ...claim, kind: 'VpcClaim' }), name: `${claim.namespace}/${claim.name}` }));
+  return card(view, vpc.key, 'network', [
+    line(soft('Vpc'), button(view, vpc.key, vpc.name)),
+    ...(peerings.length > 0 ? [line(soft(plural(peerings.length, 'peering')))] : []),
+    ...folded(view, `${vpc.key}:claims`, claims, ({ key, name }) =>
+      line(soft('VpcClaim'), button(view, key, name, { isName: false })),
+    ),
+    ...folded(view, vpc.key, subnets, (subnet) => subnetPiece(view, subnet)),
+  ]);
+}
+
+export function gatewayCard(view: View, gateway: Gateway, users: readonly (Egress | Floating)[]): Card {
+  const { key, name, addresses } = gateway;
+  const node = activeNode(gateway);
+  const more = addresses.length > 1 ? soft(`+${addresses.length - 1}`) : '';
+  return card(view, key, 'gateway', [
+    line(soft('Gateway'), button(view, key, name)),
+    ...addresses.slice(0, 1).map((address) => line(text(address, 'ip'), more)),
+    ...(node ? [line(text(`active on ${node}`))] : []),
+    ...folded(view, key, users, (each) =>
+      line(
+        soft(each.role === 'egress' ? 'Egress' : 'Floating IP'),
+        button(view, each.key, each.name, { isName: false }),
+      ),
+    ),
+  ]);
+}
+
+/** A Subnet outside the box of any Vpc: a physical network, an Unmanaged Subnet, or a Subnet whose Vpc does not exist. */
+export function outsideCard(view: View, { key, name, type, cidrs, providerNetwork, vlan }: Subnet): Card {
+  const physical = (network: string): Piece =>
+    line(button(view, `physical/${network}`, network, { isName: false }), soft(vlan ? `VLAN ${vlan}` : ''));
+  return card(view, key, 'outside', [
+    line(soft(type === 'Overlay' ? 'Subnet' : type), button(view, key, name)),
+    ...(providerNetwork === undefined ? [] : [physical(providerNetwork)]),
+    ...addressLines(cidrs),
+  ]);
+}
+
+export const nodesCard = (view: View): Card =>
+  card(view, nodesKey, 'outside', [line(text('Node network', 'name')), line(text('and the networks behind it'))]);
+
+export const peeringCard = (view: View, { key, name }: Peering): Card =>
+  card(view, key, 'peering', [line(soft('Peering'), button(view, key, name))]);
+
+/** Stands for a peer whose box is in another panel, is hidden by a filter, or belongs to another cluster. */
+export function referenceCard(view: View, vpc: string, cluster: string | undefined): Card {
+  const key = `vpc/${vpc}`;
+  if (cluster !== undefined)
+    return card(view, `cluster/${cluster}/${key}`, 'outside', [
+      line(soft('Vpc'), text(vpc, 'name')),
+      line(text(`in cluster ${cluster}`)),
+    ]);
+  const name = view.model.get(key) ? button(view, key, vpc) : text(`${vpc} (not found)`);
+  return card(view, `reference/${key}`, 'reference', [line(soft('to Vpc'), name)]);
+}

@@ -1,0 +1,120 @@
+/**
+ * Turns the network into small graphs, called panels. One graph of hundreds of Vpcs would be far wider than a screen, so a panel has
+ * only a few connected Vpcs, and repeats the outside networks that these Vpcs share with other panels.
+ */
+import {
+  type Card,
+  gatewayCard,
+  nodesCard,
+  outsideCard,
+  peeringCard,
+  referenceCard,
+  vpcCard,
+} from './diagram-cards.ts';
+import type { Shown, ShownVpc } from './filters.ts';
+import { type Gateway, gatewaysOf, type Peering } from './model.ts';
+import { nodesKey, type View } from './view.ts';
+
+/** A line from the upper card to the lower card. */
+export interface Link {
+  readonly from: Card;
+  readonly to: Card;
+  /** The key of the Gateway, peering or network whose state the line shows. */
+  readonly owner: string;
+  readonly isLit: boolean;
+}
+
+export interface Panel {
+  readonly cards: readonly Card[];
+  readonly links: readonly Link[];
+}
+
+/** A Vpc's box, with the links that lead from the outside to it. */
+interface Branch extends ShownVpc {
+  readonly box: Card;
+  readonly links: readonly Link[];
+}
+
+function branchOf(view: View, shown: ShownVpc): Branch {
+  const { model, lit, trace } = view;
+  const { vpc, lanes, underlay } = shown;
+  const box = vpcCard(view, shown);
+  const link = (from: Card, to: Card, owner: string): Link => ({
+    from,
+    to,
+    owner,
+    isLit: lit.has(owner) && lit.has(vpc.key) && (trace?.leaves ?? true),
+  });
+  const throughGateway = (gateway: Gateway): readonly Link[] => {
+    const users = lanes.flatMap(({ passages }) => passages).filter((each) => gatewaysOf(each).includes(gateway.name));
+    const middle = gatewayCard(view, gateway, users);
+    const subnet = model.outsideOf(gateway.name);
+    const outside = gateway.subnet ? subnet && outsideCard(view, subnet) : nodesCard(view);
+    return [...(outside ? [link(outside, middle, gateway.key)] : []), link(middle, box, gateway.key)];
+  };
+  const usesNodes = vpc.attachedNodes > 0 || lanes.some(({ through }) => through === 'node');
+  const links = [
+    ...[...new Set(lanes.flatMap(({ gateways }) => gateways))].flatMap(throughGateway),
+    ...underlay.map((subnet) => link(outsideCard(view, subnet), box, subnet.key)),
+    ...(usesNodes ? [link(nodesCard(view), box, nodesKey)] : []),
+  ];
+  return { ...shown, box, links };
+}
+
+/** Puts peers into one group, and then Vpcs that share an outside network, as long as the group has room. */
+function grouped(branches: readonly Branch[], maxVpcs: number): readonly (readonly Branch[])[] {
+  const groupOf = new Map(branches.map((branch): [Branch, readonly Branch[]] => [branch, [branch]]));
+  const joinBy = (keysOf: (branch: Branch) => readonly string[]): void => {
+    const lastWith = new Map<string, Branch>();
+    for (const branch of branches)
+      for (const key of keysOf(branch)) {
+        const joined = [...new Set([lastWith.get(key) ?? branch, branch].flatMap((each) => groupOf.get(each) ?? []))];
+        if (joined.length <= maxVpcs) for (const member of joined) groupOf.set(member, joined);
+        lastWith.set(key, branch);
+      }
+  };
+  joinBy(({ peerings }) => peerings.map(({ key }) => key));
+  joinBy(({ vpc, peerings }) => peerings.map((each) => `${each.cluster}/${otherEnd(each, vpc.name)}`));
+  joinBy(({ links }) => links.map(({ from }) => from.id));
+  return [...new Set(groupOf.values())];
+}
+
+const otherEnd = ({ vpc, peer }: Peering, name: string): string => (vpc === name ? peer : vpc);
+
+/** A peering between two panels is drawn at the Vpc with fewer peerings, so that a hub's panel stays small. */
+function peeringLinks(
+  view: View,
+  branch: Branch,
+  group: readonly Branch[],
+  all: ReadonlyMap<string, Branch>,
+): readonly Link[] {
+  return branch.peerings.flatMap((peering) => {
+    const name = otherEnd(peering, branch.vpc.name);
+    const other = peering.cluster === undefined ? all.get(name) : undefined;
+    const middle = peeringCard(view, peering);
+    const own = { from: branch.box, to: middle, owner: peering.key, isLit: view.lit.has(peering.key) };
+    if (other && group.includes(other)) return [own];
+    if (other && other.peerings.length < branch.peerings.length) return [];
+    return [own, { ...own, from: middle, to: referenceCard(view, name, peering.cluster) }];
+  });
+}
+
+export function panelsOf(view: View, { vpcs, showsLoose }: Shown, maxVpcs: number): readonly Panel[] {
+  const { model } = view;
+  const branches = new Map(vpcs.map((each) => [each.vpc.name, branchOf(view, each)]));
+  const panels = grouped([...branches.values()], maxVpcs).map((group): Panel => {
+    const links = group.flatMap((branch) => [...branch.links, ...peeringLinks(view, branch, group, branches)]);
+    const cards = [...links.flatMap(({ from, to }) => [from, to]), ...group.map(({ box }) => box)];
+    return { cards: [...new Map(cards.map((card) => [card.id, card])).values()], links };
+  });
+  const drawn = new Set(panels.flatMap(({ cards }) => cards.map(({ id }) => id)));
+  const loose = [...model.things.values()]
+    .filter((thing) => thing.role === 'subnet' || thing.role === 'gateway')
+    .filter((thing) => !drawn.has(thing.key) && !model.named('vpc', thing.vpc) && showsLoose(thing))
+    .map((thing) => (thing.role === 'subnet' ? outsideCard(view, thing) : gatewayCard(view, thing, [])));
+  // Isolated Vpcs come last, where their boxes fill whole rows.
+  return [
+    ...panels.sort((a, b) => Number(a.links.length === 0) - Number(b.links.length === 0)),
+    ...loose.map((card) => ({ cards: [card], links: [] })),
+  ];
+}

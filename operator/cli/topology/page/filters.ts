@@ -1,0 +1,106 @@
+/** What the filters at the top of the page let through, for both the diagram and the table. */
+import { plural } from './format.ts';
+import type { Lane, Peering, Subnet, Vpc } from './model.ts';
+import type { View } from './view.ts';
+
+/** The share of its addresses from which a Subnet is nearly full. */
+export const nearlyFull = 0.85;
+
+/** An IPv6 range is never full, and gets a sliver. */
+export const usedShare = ({ ipv4 }: Subnet): number => (ipv4 ? Number(ipv4.used) / Number(ipv4.total) || 0 : 0.02);
+
+interface Keyed {
+  readonly key: string;
+}
+
+/** Whether the filters show an object that has no pods or addresses of its own. */
+const passes = ({ model, state: { ns, health } }: View, { key }: Keyed): boolean =>
+  !ns && (!health || (health === 'with problems' && model.severityOf(key) !== undefined));
+
+function subnetPasses({ model, state: { ns, health } }: View, subnet: Subnet): boolean {
+  const workloads = model.workloadsOf(subnet.name);
+  if (ns && !workloads.some(({ namespace }) => namespace === ns)) return false;
+  if (health === 'with problems') return !!model.severityOf(subnet.key) || workloads.some(({ waiting }) => waiting > 0);
+  return health !== 'nearly full' || usedShare(subnet) >= nearlyFull;
+}
+
+/** A lane with the Subnets that pass the filters; nothing if neither they nor its Gateways do. */
+function filtered(view: View, lane: Lane): readonly Lane[] {
+  const { ns, health } = view.state;
+  const subnets = lane.subnets.filter((subnet) => subnetPasses(view, subnet));
+  const passages = lane.passages.filter((each) =>
+    ns && !health ? view.model.workloadsUsing(each).some(({ namespace }) => namespace === ns) : passes(view, each),
+  );
+  const isShown = subnets.length + passages.length > 0 || lane.gateways.some((each) => passes(view, each));
+  return isShown ? [{ ...lane, subnets, passages }] : [];
+}
+
+/** A Vpc with those of its parts that pass the filters. */
+export interface ShownVpc {
+  readonly vpc: Vpc;
+  readonly lanes: readonly Lane[];
+  /** Its Subnets on physical networks, which are in no lane. */
+  readonly underlay: readonly Subnet[];
+  readonly peerings: readonly Peering[];
+}
+
+export interface Shown {
+  readonly vpcs: readonly ShownVpc[];
+  /** HTML that says how many Subnets the filters hide. */
+  readonly filterNote: string;
+  /** HTML that says how many Vpcs are hidden because a plan or trace does not touch them. */
+  readonly untouchedNote: string;
+  /** Whether to show an object that is in no Vpc. */
+  showsLoose(thing: Keyed): boolean;
+}
+
+export function shownOf(view: View): Shown {
+  const { model, state, trace } = view;
+  const isTouched = ({ key }: Keyed): boolean => model.isTouched(key) || (!!trace && view.lit.has(key));
+  const onlyTouched = (model.plan || trace) && !state.all;
+  const external = [...model.things.values()]
+    .filter((each) => each.role === 'subnet')
+    .filter(({ type }) => type === 'External');
+  const chosen = model.vpcs
+    .filter(({ name }) => !state.vpc || name === state.vpc)
+    .map((vpc) => ({
+      vpc,
+      lanes: model.lanes(vpc.name),
+      underlay: external.filter((each) => each.vpc === vpc.name),
+      peerings: model.peeringsOf(vpc.name),
+    }));
+  const touched = chosen.filter(
+    ({ vpc, lanes, underlay, peerings }) =>
+      !onlyTouched ||
+      (model.plan && isTouched(vpc)) ||
+      [
+        ...peerings,
+        ...underlay,
+        ...lanes.flatMap((lane) => [...lane.subnets, ...lane.gateways, ...lane.passages]),
+      ].some(isTouched),
+  );
+  const vpcs = touched
+    .map(({ vpc, lanes, underlay, peerings }) => ({
+      vpc,
+      lanes: lanes.flatMap((lane) => filtered(view, lane)),
+      underlay: underlay.filter((each) => subnetPasses(view, each)),
+      peerings: peerings.filter((each) => passes(view, each)),
+    }))
+    .filter(
+      ({ vpc, lanes, underlay, peerings }) => lanes.length + underlay.length + peerings.length > 0 || passes(view, vpc),
+    );
+  const subnets = vpcs.flatMap(({ lanes }) => lanes).flatMap((lane) => lane.subnets);
+  const hidden = chosen.length - touched.length;
+  return {
+    vpcs,
+    filterNote:
+      state.vpc || state.ns || state.health
+        ? `<p class="note">${subnets.length} of ${plural(model.subnets.length, 'Subnet')} shown. <button class="link" data-go="vpc,ns,health">Show all</button></p>`
+        : '',
+    untouchedNote:
+      hidden > 0
+        ? `<p class="note">${plural(hidden, 'other Vpc')} not touched. <button class="link" data-all="1">Show</button></p>`
+        : '',
+    showsLoose: (thing) => !state.vpc && passes(view, thing) && (!onlyTouched || isTouched(thing)),
+  };
+}
