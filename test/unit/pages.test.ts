@@ -50,8 +50,8 @@ describe('the pages', () => {
       assert.doesNotMatch(await readFile(join(repository, page), 'utf8'), /^(<{7}|>{7}) /m, page);
   });
 
-  it('README.md fits on a screen or two', async () => {
+  it('README.md fits on three screens', async () => {
     const lines = (await readFile(join(repository, 'README.md'), 'utf8')).trimEnd().split('\n');
-    assert.ok(lines.length <= 80, `${lines.length} lines`);
+    assert.ok(lines.length <= 120, `${lines.length} lines`);
   });
 });

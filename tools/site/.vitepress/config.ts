@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { type DefaultTheme, defineConfig } from 'vitepress';
+import { checkSearch, miniSearch } from './search.ts';
 
 function sidebar(): DefaultTheme.SidebarItem[] {
   const [, ...sections] = readFileSync(new URL('../pages/docs/index.md', import.meta.url), 'utf8').split(/^## /m);
@@ -31,11 +32,14 @@ export default defineConfig({
   outDir: '../../dist/site',
   // Braces in the pages are YAML, and never attributes.
   markdown: { anchor: { slugify }, attrs: { disable: true } },
+  buildEnd: checkSearch,
   themeConfig: {
-    search: { provider: 'local' },
+    search: { provider: 'local', options: { miniSearch } },
     outline: [2, 3],
     sidebar: sidebar(),
     nav: [
+      { text: 'Get started', link: '/docs/start/tour' },
+      { text: 'API reference', link: '/crds/' },
       { text: 'All pages', link: '/docs/' },
       { text: 'Maturity', link: '/docs/reference/maturity' },
       { text: 'Changelog', link: '/CHANGELOG' },
