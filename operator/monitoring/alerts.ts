@@ -38,11 +38,11 @@ export const alerts: readonly Alert[] = [
     for: '5m',
     summary: '{{ $labels.pod }} does not answer',
     effect:
-      'Of an agent: its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. Of a controller: nothing, as long as another one leads.',
+      'If an agent is down, its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.',
     steps: [
       '`kubectl -n subnetes-system get pods -o wide` shows whether the pod runs and where.',
       '`kubectl -n subnetes-system logs POD --previous` shows why it ended.',
-      'Does it run? Then check for a firewall between Prometheus and port 9460 or 9461 of the node.',
+      'If the pod runs, check for a firewall between Prometheus and port 9460 or 9461 of the node.',
     ],
   },
   {
@@ -101,9 +101,10 @@ export const alerts: readonly Alert[] = [
       'sum by (program) (rate(subnetes_api_requests_total{status=~"0|5.."}[10m])) / sum by (program) (rate(subnetes_api_requests_total[10m])) > 0.1',
     for: '10m',
     summary: 'More than a tenth of the requests of the {{ $labels.program }} to the API server fail',
-    effect: 'Everything that needs the API server is slow: new pods, changes of networks. Packets flow.',
+    effect:
+      'Everything that needs the API server is slow: new pods, changes of networks. Running pods keep their network.',
     steps: [
-      '`kubectl get --raw /readyz?verbose` says whether the API server is well.',
+      '`kubectl get --raw /readyz?verbose` says whether the API server is healthy.',
       'Status 0 means that no answer came: check that nodes reach the address in ConfigMap `subnetes-system/api-server`.',
     ],
   },
@@ -116,9 +117,9 @@ export const alerts: readonly Alert[] = [
     effect:
       'If all packets get lost, pods on these nodes cannot reach each other. If large ones do, connections open and then hang.',
     steps: [
-      '`kubectl get vnode` shows `TunnelsBroken` at the node that is cut off, and `SomeTunnelsBroken` at nodes that miss only some others. The message names them.',
-      'For all packets: open the UDP port that the message names between these nodes, also in security groups of a cloud.',
-      'For large packets: raise the MTU of the switches and routers between them, or lower `spec.mtu` of the NetworkConfig.',
+      '`kubectl get vnode` shows `TunnelsBroken` at the node that is cut off, and `SomeTunnelsBroken` at nodes that fail to reach only some other nodes. The message names them.',
+      'If all packets are lost, open the UDP port that the message names between these nodes, also in security groups of a cloud.',
+      'If only large packets are lost, raise the MTU of the switches and routers between them, or lower `spec.mtu` of the NetworkConfig.',
     ],
   },
   {
@@ -127,7 +128,8 @@ export const alerts: readonly Alert[] = [
     query: 'subnetes_encryption_enforced == 0 or subnetes_encryption_pairs_encrypted < subnetes_encryption_pairs',
     for: '10m',
     summary: 'Not all pairs of nodes are encrypted',
-    effect: 'Before encryption is enforced, these pairs send clear. Afterwards their pods cannot reach each other.',
+    effect:
+      'Before encryption is enforced, these pairs of nodes exchange unencrypted traffic. Afterwards their pods cannot reach each other.',
     steps: [
       '`subnetes status` names the first pairs, and the likely cause.',
       'Check that UDP 51880 and 51881 are open between these nodes, and that their agents run.',
@@ -152,7 +154,7 @@ export const alerts: readonly Alert[] = [
     for: '5m',
     summary: 'The {{ $labels.database }} database of the bundled OVN lacks a member',
     effect:
-      'Nothing while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.',
+      'There is no effect while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.',
     steps: [
       '`subnetes status` names the members, and what `ovn-keeper` is waiting for.',
       'Start the lost node. If it is off for good, delete its Node, and make sure that another node matches `ovn.databaseSelector`.',
@@ -165,7 +167,7 @@ export const alerts: readonly Alert[] = [
     for: '15m',
     summary: '{{ $labels.deployment }} has no ready pod',
     effect:
-      'Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of the others begin to end in 30 days.',
+      'Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of existing nodes begin to expire in 30 days.',
     steps: [
       '`kubectl -n subnetes-system describe pod -l app.kubernetes.io/component=NAME` shows why it does not run.',
       'If it is Pending, uncordon a database node, or add the taints of these nodes to the value `ovn.tolerations`.',
@@ -177,9 +179,9 @@ export const alerts: readonly Alert[] = [
     query: 'min by (certificate) (subnetes_certificate_expiration_timestamp_seconds) - time() < 21 * 86400',
     for: '1h',
     summary: 'The {{ $labels.certificate }} certificate for the OVN databases ends within 21 days',
-    effect: 'After its end no new connection to a database succeeds, so new pods get no network.',
+    effect: 'After the certificate expires, no new connection to a database succeeds, so new pods get no network.',
     steps: [
-      'The bundled OVN renews certificates 30 days before their end. See the log of `ovn-certificates`, and the clock of its node.',
+      'The bundled OVN renews certificates 30 days before they expire. See the log of `ovn-certificates`, and the clock of its node.',
       'With your own OVN, renew the Secret that `spec.database.tlsSecret` of the NetworkConfig names.',
     ],
   },

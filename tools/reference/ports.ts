@@ -34,8 +34,8 @@ const byFeature: readonly Row[] = [
   [
     `UDP ${linkPorts.clear} or ${linkPorts.encrypted}`,
     'border nodes',
-    'those of the other cluster',
-    '[links between clusters](../guides/clusters.md), clear or encrypted',
+    'border nodes of the other cluster',
+    '[links between clusters](../guides/clusters.md), unencrypted or encrypted',
   ],
   [
     `UDP ${tunnelPorts.VXLAN}, or \`hybridOverlay.port\``,
@@ -67,13 +67,13 @@ export function portsPage(): readonly string[] {
   const head = ['port', 'on', 'from', 'for'];
   return [
     '# Ports',
-    '[Requirements](../install/requirements.md#ports) has the commands for ufw and firewalld. Database nodes are all that may hold the databases.',
+    '[Requirements](../install/requirements.md#ports) has the commands for ufw and firewalld. Database nodes are all nodes that are eligible to run the OVN databases.',
     '## Open in every cluster',
     table(head, always),
     '## Open for a feature',
     table(head, byFeature),
     '## Keep free',
-    'These need no rule in a firewall, but no other program may listen there.',
+    'These ports need no rule in a firewall, but no other program may listen there.',
     table(head, local),
   ];
 }

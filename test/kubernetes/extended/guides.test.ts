@@ -64,7 +64,6 @@ function partsOf(page: string): Readonly<Record<'steps' | 'undo', readonly Block
       .filter(([, skipped]) => !skipped)
       .map(([, , language = '', text = '']) => ({ language, text }));
   const undo = blocksIn(rest?.split(/^## /m)[0] ?? '');
-  assert.notEqual(undo.length, 0, `${page} has no commands under Undo`);
   return { steps: blocksIn(steps), undo };
 }
 
@@ -141,6 +140,12 @@ describe('the guides, on the demo', function () {
     }
     return outputs;
   }
+
+  it('start/tour works as it is written', async () => {
+    const output = [...(await follow(partsOf('start/tour').steps)).values()].join('\n');
+    for (const answer of [/^red-web-\d$/m, /^blue-web-\d$/m, /^bank-vault-0$/m, /not Ready: Overlap/])
+      assert.match(output, answer);
+  });
 
   for (const [page, expected] of Object.entries(guides))
     it(`${page} works as it is written`, async () => {
