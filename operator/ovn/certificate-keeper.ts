@@ -3,22 +3,19 @@
  * that is deleted is issued again at once, and the authorities' Secret with all that they signed. The kubelet puts a new key and its certificate
  * into the pods in one step, and the daemons of OVN load them without a restart.
  */
+
 import { X509Certificate } from 'node:crypto';
 import { systemNamespace } from '../../src/api/group.ts';
 import { secrets } from '../../src/kube/built-in.ts';
-import { type KubeClient, KubeError, type KubeObject, Reflector } from '../../src/kube/index.ts';
+import { type KubeClient, KubeError, Reflector } from '../../src/kube/index.ts';
+import type { SecretObject } from '../../src/kube/objects.ts';
 import type { Log } from '../../src/log.ts';
 import type { TlsMaterial } from '../../src/ovsdb/index.ts';
 import { authoritySecret, type IdentityName, identities, trustSecret } from './identities.ts';
 import { type Authorities, backdate, createAuthorities, issue, type KeyPair } from './issue.ts';
 import { isFromFuture, renewalTime } from './lifetime.ts';
 
-/** A Secret as far as it is used here. */
-export interface Secret extends KubeObject {
-  readonly type?: string;
-  /** Base64. */
-  readonly data?: Readonly<Record<string, string>>;
-}
+export type Secret = SecretObject;
 
 /** Milliseconds between two looks at the certificates' age. */
 const lookEvery = 60 * 60 * 1000;

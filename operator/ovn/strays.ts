@@ -16,7 +16,7 @@ export function isStray({ nodeName, affinity }: Placement, nodes: readonly Node[
   const allows = ({ metadata: { name, labels = {} } }: Node): boolean =>
     terms.some(
       ({ matchFields = [], matchExpressions = [] }) =>
-        matchFields.every(({ values }) => values.includes(name)) &&
+        matchFields.every(({ values }) => values?.includes(name)) &&
         matchExpressions.every(({ key, operator, values }) =>
           operator === 'DoesNotExist'
             ? !(key in labels)

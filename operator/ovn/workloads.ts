@@ -1,63 +1,21 @@
 /** The DaemonSets of the bundled OVN and their pods, as the API server shows them. */
+
 import { systemNamespace } from '../../src/api/group.ts';
 import { daemonSets, pods } from '../../src/kube/built-in.ts';
 import type { KubeClient, KubeObject, ResourceType } from '../../src/kube/index.ts';
+import type { DaemonSetObject, NodeObject, PodObject } from '../../src/kube/objects.ts';
 import { componentLabel } from '../install/programs.ts';
 
 const revisions: ResourceType = { ...daemonSets, plural: 'controllerrevisions', kind: 'ControllerRevision' };
 
-interface Conditions {
-  readonly conditions?: readonly {
-    readonly type: string;
-    readonly status: string;
-    readonly lastTransitionTime?: string;
-  }[];
-}
-
 /** Where a pod of a DaemonSet is, or the one node on which it may be. */
-export interface Placement {
-  readonly nodeName?: string;
-  readonly affinity?: {
-    readonly nodeAffinity?: {
-      readonly requiredDuringSchedulingIgnoredDuringExecution?: {
-        readonly nodeSelectorTerms: readonly {
-          readonly matchFields?: readonly { readonly values: readonly string[] }[];
-          readonly matchExpressions?: readonly {
-            readonly key: string;
-            readonly operator?: string;
-            readonly values?: readonly string[];
-          }[];
-        }[];
-      };
-    };
-  };
-}
+export type Placement = Pick<PodObject['spec'], 'nodeName' | 'affinity'>;
 
-interface PodSpec extends Placement {
-  readonly containers: readonly { readonly name: string; readonly image: string }[];
-}
+export type Pod = PodObject;
 
-export interface Pod extends KubeObject {
-  readonly spec: PodSpec;
-  readonly status?: Conditions & { readonly hostIP?: string };
-}
+export type Node = NodeObject;
 
-export interface Node extends KubeObject {
-  readonly status?: Conditions;
-}
-
-export interface DaemonSet extends KubeObject {
-  readonly spec: {
-    readonly minReadySeconds?: number;
-    readonly updateStrategy?: { readonly rollingUpdate?: { readonly maxUnavailable?: number | string } };
-    readonly template: { readonly spec: PodSpec };
-  };
-  readonly status?: {
-    readonly observedGeneration?: number;
-    readonly desiredNumberScheduled?: number;
-    readonly updatedNumberScheduled?: number;
-  };
-}
+export type DaemonSet = DaemonSetObject;
 
 export const readinessOf = ({ status }: Pod | Node) => status?.conditions?.find(({ type }) => type === 'Ready');
 
@@ -71,7 +29,7 @@ export function withoutSuccessors<T extends { readonly spec: Placement }>(all: r
   const taken = new Set(all.flatMap(({ spec }) => spec.nodeName ?? []));
   return all.filter(({ spec: { nodeName, affinity } }) => {
     const [term] = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-    return nodeName !== undefined || !taken.has(term?.matchFields?.[0]?.values[0] ?? '');
+    return nodeName !== undefined || !taken.has(term?.matchFields?.[0]?.values?.[0] ?? '');
   });
 }
 

@@ -26,6 +26,7 @@ import {
   type ObjectRef,
   type ResourceType,
 } from '../../src/kube/index.ts';
+import type { DaemonSetObject, PodObject } from '../../src/kube/objects.ts';
 import type { Log } from '../../src/log.ts';
 import { currentEpoch } from '../../src/northbound/epoch.ts';
 import { type DatabaseAccess, type DatabaseFlags, databaseAccess } from '../controller/databases/database-access.ts';
@@ -95,36 +96,23 @@ async function nodesAreClean(
 ): Promise<void> {
   const deadline = AbortSignal.timeout(nodesDeadlineMs);
   const selection = { namespace: systemNamespace, fieldSelector: `metadata.name=${removalName}` };
-  const clean = ([set]: readonly DaemonSet[]): boolean => {
+  const clean = ([set]: readonly DaemonSetObject[]): boolean => {
     const { observedGeneration, desiredNumberScheduled = 0, numberReady = 0 } = set?.status ?? {};
     return observedGeneration === set?.metadata.generation && numberReady >= desiredNumberScheduled;
   };
   try {
-    await until<DaemonSet>(client, daemonSets, selection, clean, anySignal(signal, deadline));
+    await until<DaemonSetObject>(client, daemonSets, selection, clean, anySignal(signal, deadline));
     log.info('the nodes are clean');
   } catch (error) {
     if (signal.aborted || !deadline.aborted) throw error;
     const labelSelector = `${componentLabel}=${removalName}`;
-    const { items } = await client.list<Pod>(pods, { namespace: systemNamespace, labelSelector, signal });
+    const { items } = await client.list<PodObject>(pods, { namespace: systemNamespace, labelSelector, signal });
     const nodes = items.filter((pod) => !isReady(pod)).map(({ spec }) => spec.nodeName);
     log.warn('some nodes could not be cleaned in time and stay as they are: see the logs of their pods', { nodes });
   }
 }
 
-interface DaemonSet extends KubeObject {
-  readonly status?: {
-    readonly observedGeneration?: number;
-    readonly desiredNumberScheduled?: number;
-    readonly numberReady?: number;
-  };
-}
-
-interface Pod extends KubeObject {
-  readonly spec: { readonly nodeName?: string };
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
-}
-
-function isReady({ status }: Pod): boolean {
+function isReady({ status }: PodObject): boolean {
   return status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ?? false;
 }
 

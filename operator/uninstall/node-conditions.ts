@@ -1,20 +1,17 @@
 /** Takes the condition NetworkUnavailable back from nodes whose agent was away: without a controller they would never get new pods again. */
 
 import { dpdkLabel, speakerLabel } from '../../src/api/group.ts';
-import { type KubeClient, KubeError, type KubeObject } from '../../src/kube/index.ts';
+import { type KubeClient, KubeError } from '../../src/kube/index.ts';
+import type { NodeObject } from '../../src/kube/objects.ts';
 import type { Log } from '../../src/log.ts';
 import { writtenAnnotations } from '../../src/model/hybrid/hybrid-annotations.ts';
 import { sources } from '../../src/model/sources.ts';
 import { agentReasons } from '../controller/nodes/agent-presence.ts';
 
-type Node = KubeObject & {
-  readonly status?: { readonly conditions?: readonly { readonly type: string; readonly reason?: string }[] };
-};
-
 /** Removes the condition where the controller has set it, the labels of BGP speakers and of DPDK, and our annotations of the hybrid overlay. */
 export async function removeNodeConditions(client: KubeClient, log: Log, signal: AbortSignal): Promise<void> {
   for (;;) {
-    const { items } = await client.list<Node>(sources.Node.type, { signal });
+    const { items } = await client.list<NodeObject>(sources.Node.type, { signal });
     const marked = items.filter(
       ({ metadata, status }) =>
         status?.conditions?.some(isOurs) ||

@@ -3,7 +3,8 @@
 import { dirname } from 'node:path';
 import { systemNamespace } from '../../../src/api/index.ts';
 import { secrets } from '../../../src/kube/built-in.ts';
-import { type KubeObject, Reflector } from '../../../src/kube/index.ts';
+import { Reflector } from '../../../src/kube/index.ts';
+import type { SecretObject } from '../../../src/kube/objects.ts';
 import { nodeAttachments } from '../../../src/node/attachments/node-attachments.ts';
 import { nodePrefixes } from '../../../src/node/bgp/prefixes.ts';
 import { passwordsSecret } from '../../../src/node/bgp/sessions.ts';
@@ -29,15 +30,15 @@ export function bgp({ options, node, client, store, followed, facts, kernel, log
     onCommands: (count) => countCommands?.(count),
     log,
   });
-  let passwords: Reflector<Secret> | undefined;
+  let passwords: Reflector<SecretObject> | undefined;
   const stopping: Promise<void>[] = [];
-  const watchPasswords = (): Reflector<Secret> => {
+  const watchPasswords = (): Reflector<SecretObject> => {
     const pass = () => {
       if (reflector !== passwords) return;
       const data = Object.entries([...reflector.objects()][0]?.data ?? {});
       driver.setSecret(new Map(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()])));
     };
-    const reflector: Reflector<Secret> = new Reflector<Secret>(client, secrets, {
+    const reflector: Reflector<SecretObject> = new Reflector<SecretObject>(client, secrets, {
       namespace: systemNamespace,
       fieldSelector: `metadata.name=${passwordsSecret}`,
       onEvent: pass,
@@ -63,8 +64,6 @@ export function bgp({ options, node, client, store, followed, facts, kernel, log
   );
   return { stop: () => Promise.all([driver.stop(), passwords?.stop(), ...stopping]) };
 }
-
-type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
 
 /** `undefined` while it is not known: the speaker then stays as it is. */
 function wantedOn(world: World<AgentInputs>, node: string): { readonly wanted?: WantedSpeaker } | undefined {

@@ -4,54 +4,23 @@ import { isIP } from 'node:net';
 import { parse } from 'yaml';
 import { kinds, type NetworkConfig } from '../../../src/api/index.ts';
 import { configMaps, daemonSets, nodes, services, v1Type } from '../../../src/kube/built-in.ts';
-import type { KubeObject } from '../../../src/kube/index.ts';
+import type { DaemonSetObject, ServiceObject, NodeObject as StoredNode } from '../../../src/kube/objects.ts';
 import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { hostPort } from '../../../src/net/text.ts';
+import type { Manifest } from '../../install/manifest.ts';
 import { type Api, unlessMissing } from './api.ts';
 
-/** A Node, as far as it is read. */
-export interface NodeObject {
-  readonly metadata: {
-    readonly name: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly annotations?: Readonly<Record<string, string>>;
-  };
-  readonly spec?: {
-    readonly providerID?: string;
-    readonly podCIDRs?: readonly string[];
-    readonly unschedulable?: boolean;
-    readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
-  };
-  readonly status?: {
-    readonly addresses?: readonly { readonly type: string; readonly address: string }[];
-    readonly nodeInfo?: {
-      readonly kubeletVersion: string;
-      readonly containerRuntimeVersion: string;
-      readonly architecture?: string;
-      readonly kernelVersion?: string;
-      readonly osImage?: string;
-      readonly bootID?: string;
-    };
-    readonly conditions?: readonly Condition[];
-  };
-}
+export type { DaemonSetObject };
 
-/** A DaemonSet, as far as it is read. */
-export interface DaemonSetObject extends KubeObject {
-  readonly spec: {
-    readonly template: {
-      readonly spec: {
-        readonly nodeSelector?: Readonly<Record<string, string>>;
-        readonly containers: readonly {
-          readonly command?: readonly string[];
-          readonly args?: readonly string[];
-          readonly env?: readonly { readonly name: string; readonly value?: string }[];
-        }[];
-        readonly volumes?: readonly { readonly configMap?: { readonly name: string } }[];
-      };
-    };
+type NodeStatus = NonNullable<StoredNode['status']>;
+type NodeInfo = NonNullable<NodeStatus['nodeInfo']>;
+
+/** A Node of a list, whose items have no `kind`. Of its `nodeInfo`, the checks rely only on the two versions. */
+export interface NodeObject extends Pick<StoredNode, 'spec'> {
+  readonly metadata: Pick<Manifest['metadata'], 'name' | 'labels' | 'annotations'>;
+  readonly status?: Omit<NodeStatus, 'nodeInfo'> & {
+    readonly nodeInfo?: Partial<NodeInfo> & Pick<NodeInfo, 'kubeletVersion' | 'containerRuntimeVersion'>;
   };
-  readonly status?: { readonly observedGeneration?: number };
 }
 
 /** A condition of any object. */
@@ -97,13 +66,8 @@ interface EndpointSlice {
   readonly endpoints?: readonly { readonly addresses: readonly string[] }[] | null;
 }
 
-interface Service {
-  readonly metadata: NodeObject['metadata'];
-  readonly spec: { readonly clusterIP?: string; readonly ports?: readonly { readonly port: number }[] };
-}
-
-function dnsServicesOf(all: readonly Service[]): readonly string[] {
-  const isLabelled = ({ metadata }: Service): number => Number(metadata.labels?.['k8s-app'] === 'kube-dns');
+function dnsServicesOf(all: readonly ServiceObject[]): readonly string[] {
+  const isLabelled = ({ metadata }: ServiceObject): number => Number(metadata.labels?.['k8s-app'] === 'kube-dns');
   return all
     .filter(({ spec }) => spec.clusterIP !== 'None' && spec.ports?.some(({ port }) => port === 53))
     .sort((a, b) => isLabelled(b) - isLabelled(a))
@@ -123,7 +87,7 @@ export async function readCluster(api: Api): Promise<ClusterFacts> {
     api.listAll<{ readonly spec?: { readonly cidrs?: readonly string[] } }>(serviceCidrObjects),
     kubeadmConfig(api),
     unlessMissing(api.get(kinds.NetworkConfig, { name: 'default' })),
-    api.listAll<Service>(services, { namespace: 'kube-system' }),
+    api.listAll<ServiceObject>(services, { namespace: 'kube-system' }),
   ]);
   const split = (text: string | undefined) => (text ?? '').split(',').filter((part) => part !== '');
   const found = ranges.flatMap(({ spec }) => spec?.cidrs ?? []);

@@ -1,39 +1,14 @@
 /** Why a pod does not run, from its status and from the events about it. */
-import type { KubeObject, ResourceType } from '../../../src/kube/index.ts';
+
+import type { ResourceType } from '../../../src/kube/index.ts';
+import type { ContainerStatus, PodObject } from '../../../src/kube/objects.ts';
 import type { Api } from './api.ts';
-import { type Condition, conditionOf } from './cluster-facts.ts';
+import { conditionOf } from './cluster-facts.ts';
 import type { Trouble } from './waiting.ts';
 
-interface Exit {
-  readonly exitCode: number;
-  readonly reason?: string;
-  readonly message?: string;
-}
+export type ContainerState = ContainerStatus;
 
-/** A container, as its pod's status shows it. */
-export interface ContainerState {
-  readonly name: string;
-  readonly image: string;
-  readonly restartCount: number;
-  readonly ready?: boolean;
-  readonly state?: {
-    readonly waiting?: { readonly reason?: string; readonly message?: string };
-    readonly terminated?: Exit;
-  };
-  readonly lastState?: { readonly terminated?: Exit };
-}
-
-/** A pod, as far as commands look at it. */
-export interface PodState extends KubeObject {
-  readonly spec: { readonly nodeName?: string };
-  readonly status?: {
-    readonly phase?: string;
-    readonly message?: string;
-    readonly podIPs?: readonly { readonly ip: string }[];
-    readonly conditions?: readonly Condition[];
-    readonly containerStatuses?: readonly ContainerState[];
-  };
-}
+export type PodState = PodObject;
 
 /** The kubelet waits 10 s before the second restart and 20 s before the third. */
 const hopelessRestarts = 3;

@@ -3,6 +3,7 @@
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
 import { daemonSets } from '../../../src/kube/built-in.ts';
+import type { DeploymentObject } from '../../../src/kube/objects.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
 import { databaseSchema } from '../cluster/bundled-databases.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
@@ -12,13 +13,6 @@ import { settingsInForce } from '../install/installed-settings.ts';
 import { type Format, progress, result } from '../report.ts';
 import { agentVersions } from './processes.ts';
 
-interface Workload {
-  readonly metadata: { readonly name: string };
-  readonly spec: {
-    readonly template: { readonly spec: { readonly containers: readonly { readonly image: string }[] } };
-  };
-}
-
 /** Runs the command; a cluster that can't be asked is no error. */
 export async function version(flags: ClusterFlags & { readonly output: Format }): Promise<void> {
   const versions: Record<string, string> = { subnetes: packageFile.version, node: process.version };
@@ -26,7 +20,7 @@ export async function version(flags: ClusterFlags & { readonly output: Format })
     const api = new Api(await connectionOf(flags));
     try {
       versions.kubernetes = (await api.read<{ readonly gitVersion: string }>('/version')).gitVersion;
-      const agent = (await api.listAll<Workload>(daemonSets, { namespace: systemNamespace })).find(
+      const agent = (await api.listAll<DeploymentObject>(daemonSets, { namespace: systemNamespace })).find(
         ({ metadata }) => metadata.name === 'agent',
       );
       // Without a workload the agents may be processes beside the cluster.

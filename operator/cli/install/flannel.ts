@@ -98,7 +98,7 @@ export async function planBesideFlannel(api: Api, facts: ClusterFacts, given: In
 async function readNetwork(api: Api, set: DaemonSetObject): Promise<FlannelNetwork> {
   const { namespace } = set.metadata;
   for (const { configMap } of set.spec.template.spec.volumes ?? []) {
-    const map = configMap && (await api.find(configMaps, configMap.name, namespace));
+    const map = configMap?.name ? await api.find(configMaps, configMap.name, namespace) : undefined;
     const text = (map?.data as Readonly<Record<string, string>> | undefined)?.[configurationKey];
     if (text !== undefined) return flannelNetwork(set, text, `${namespace}/${configMap?.name}`);
   }

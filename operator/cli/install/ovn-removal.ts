@@ -3,6 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { systemNamespace } from '../../../src/api/index.ts';
 import { configMaps, daemonSets, nodes, pods } from '../../../src/kube/built-in.ts';
+import type { DaemonSetObject, PodObject } from '../../../src/kube/objects.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { type BundledOvnSettings, bundledOvn, bundledOvnRemoval } from '../../install/ovn.ts';
 import { componentLabel } from '../../install/programs.ts';
@@ -13,18 +14,6 @@ import { recordRef } from '../../ovn/databases/record.ts';
 import { clusterId } from '../../process/cluster-identity.ts';
 import { type Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
-
-interface Pod {
-  readonly spec: { readonly nodeName?: string };
-  readonly status?: {
-    readonly phase?: string;
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-  };
-}
-
-interface DaemonSet {
-  readonly status?: { readonly observedGeneration?: number; readonly desiredNumberScheduled?: number };
-}
 
 /** Milliseconds for each of the two steps; a node that is down does not hold up the others. */
 const patienceMs = 90_000;
@@ -46,7 +35,7 @@ export async function removeBundledOvn(
   await api.apply(removal);
   await nodesWithout(api, name, ({ status }) => status?.phase === 'Running', signal);
   for (const manifest of bundledOvn(settings)) await remove(manifest);
-  const isReady = ({ status }: Pod): boolean =>
+  const isReady = ({ status }: PodObject): boolean =>
     status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ?? false;
   const late = await nodesWithout(api, name, isReady, signal);
   await remove(removal);
@@ -61,13 +50,13 @@ export async function removeBundledOvn(
 async function nodesWithout(
   api: Api,
   name: string,
-  holds: (pod: Pod) => boolean,
+  holds: (pod: PodObject) => boolean,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const selection = { namespace: systemNamespace, labelSelector: `${componentLabel}=${name}` };
   for (const deadline = performance.now() + patienceMs; ; await delay(1000, undefined, { signal })) {
-    const { status } = ((await api.find(daemonSets, name, systemNamespace)) ?? {}) as DaemonSet;
-    const all = await api.listAll<Pod>(pods, selection);
+    const { status } = ((await api.find(daemonSets, name, systemNamespace)) ?? {}) as DaemonSetObject;
+    const all = await api.listAll<PodObject>(pods, selection);
     const late = all.filter((pod) => !holds(pod));
     const isComplete = status?.observedGeneration !== undefined && all.length >= (status.desiredNumberScheduled ?? 0);
     if ((isComplete && late.length === 0) || performance.now() > deadline)

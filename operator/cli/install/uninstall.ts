@@ -5,6 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { inUseFinalizer, kinds, systemNamespace } from '../../../src/api/index.ts';
 import { nodes } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
+import type { JobObject } from '../../../src/kube/objects.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
@@ -83,12 +84,6 @@ async function confirm(api: Api, { yes }: UninstallFlags, victims: string, signa
   }
 }
 
-interface Job {
-  readonly status?: {
-    readonly conditions?: readonly { readonly type: string; readonly status: string; readonly message?: string }[];
-  };
-}
-
 /** Starts the Job on a node that is not down, and returns it. */
 async function startJob(
   api: Api,
@@ -121,7 +116,7 @@ async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, s
   progress('ok', 'the uninstallation runs: programs, nodes, databases, then objects');
   const deadline = performance.now() + timeoutMs;
   for (;;) {
-    const { status } = ((await api.find(resourceOf(job), job.metadata.name, systemNamespace)) ?? {}) as Job;
+    const { status } = ((await api.find(resourceOf(job), job.metadata.name, systemNamespace)) ?? {}) as JobObject;
     const failed = status?.conditions?.find((condition) => condition.type === 'Failed' && condition.status === 'True');
     if (status?.conditions?.some((condition) => condition.type === 'Complete' && condition.status === 'True')) break;
     if (failed !== undefined || performance.now() > deadline)

@@ -4,7 +4,8 @@ import { lookup } from 'node:dns/promises';
 import { type IP, kinds, type NodeNames } from '../../../src/api/index.ts';
 import { type SelectingService, serviceMistake } from '../../../src/explain/service-mistakes.ts';
 import { jobLabel } from '../../../src/flows/traffic/workloads.ts';
-import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import { KubeError } from '../../../src/kube/index.ts';
+import type { EndpointSliceObject, PodObject, ServiceObject } from '../../../src/kube/objects.ts';
 import { templatePod } from '../../../src/manifests/templates.ts';
 import type { NodeReach, PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
 import { canonicalName, isMeant } from '../../../src/model/policies/domain-names.ts';
@@ -189,19 +190,6 @@ async function floatingAt(api: Api, family: string, address: string): Promise<Pi
   return namespace === undefined ? {} : { floatingIn: namespace };
 }
 
-interface PodObject extends KubeObject {
-  readonly spec?: {
-    readonly containers?: readonly {
-      readonly ports?: readonly {
-        readonly name?: string;
-        readonly protocol?: string;
-        readonly containerPort: number;
-      }[];
-    }[];
-  };
-  readonly status?: { readonly podIPs?: readonly { readonly ip: string }[] };
-}
-
 async function findPod(api: Api, namespace: string, name: string): Promise<NamedEnd | undefined> {
   const pod = (await api.find(sources.Pod.type, name, namespace)) as unknown as PodObject | undefined;
   if (!pod) return undefined;
@@ -218,26 +206,10 @@ async function findPod(api: Api, namespace: string, name: string): Promise<Named
   };
 }
 
-interface ServiceObject extends KubeObject {
-  readonly spec?: {
-    readonly clusterIPs?: readonly string[];
-    readonly selector?: Readonly<Record<string, string>>;
-    readonly ports?: readonly { readonly name?: string; readonly protocol?: string; readonly port: number }[];
-  };
-}
-
-interface SliceObject extends KubeObject {
-  readonly endpoints?: readonly {
-    readonly addresses: readonly string[];
-    readonly hostname?: string;
-    readonly targetRef?: { readonly kind?: string; readonly namespace?: string; readonly name?: string };
-  }[];
-}
-
 async function endpointsOf(api: Api, namespace: string, service: string) {
   const labelSelector = `kubernetes.io/service-name=${service}`;
   const slices = isLabel(service)
-    ? await api.listAll<SliceObject>(sources.EndpointSlice.type, { namespace, labelSelector })
+    ? await api.listAll<EndpointSliceObject>(sources.EndpointSlice.type, { namespace, labelSelector })
     : [];
   return slices.flatMap((slice) => slice.endpoints ?? []);
 }

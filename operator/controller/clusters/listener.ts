@@ -2,9 +2,11 @@
  * Reads one object of another cluster: the RemoteCluster that has this cluster's name. A watch brings changes at once. It stays open after its
  * token was revoked, and notices a silent server only after minutes, so a small request checks both.
  */
+
 import { kinds, type RemoteCluster, systemNamespace } from '../../../src/api/index.ts';
 import { secrets } from '../../../src/kube/built-in.ts';
 import { KubeClient, KubeError, type KubeObject, pause, Reflector } from '../../../src/kube/index.ts';
+import type { SecretObject } from '../../../src/kube/objects.ts';
 import type { Log } from '../../../src/log.ts';
 import type { HearingFacts } from '../../../src/model/clusters/remote-clusters.ts';
 import type { Finding } from '../../../src/model/verdict.ts';
@@ -97,7 +99,7 @@ export class Listener {
     try {
       const options = { signal: this.#stopped.signal, deadlineMs: DEADLINE_MS };
       const secret = await this.#options.client.get<KubeObject>(secrets, { namespace: systemNamespace, name }, options);
-      const { data = {} } = secret as { readonly data?: Readonly<Record<string, string>> };
+      const { data = {} } = secret as SecretObject;
       const [token, ca] = ['token', 'ca.crt'].map((key) =>
         Buffer.from(data[key] ?? '', 'base64')
           .toString()

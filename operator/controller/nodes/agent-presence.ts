@@ -17,6 +17,7 @@ import {
   type Verdicts,
 } from '../../../src/api/index.ts';
 import { KeyedQueue, KubeError, type KubeObject, Reflector } from '../../../src/kube/index.ts';
+import type { PodObject } from '../../../src/kube/objects.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { patchAt, type StageContext } from '../stage.ts';
 
@@ -40,20 +41,12 @@ type Condition = {
   readonly lastTransitionTime?: string;
 };
 
-type AgentPod = KubeObject & {
-  readonly spec?: { readonly nodeName?: string };
-  readonly status?: {
-    readonly conditions?: readonly Condition[];
-    readonly containerStatuses?: readonly { readonly state?: { readonly waiting?: { readonly reason?: string } } }[];
-  };
-};
-
 /** The stage. */
 export class AgentPresence {
   readonly #context: StageContext;
   readonly #graceMs: number;
   readonly #queue: KeyedQueue;
-  readonly #pods: Reflector<AgentPod>;
+  readonly #pods: Reflector<PodObject>;
   /** Nodes whose agent is not ready: the timer of the grace period; `undefined` when that is over. */
   readonly #unready = new Map<string, NodeJS.Timeout | undefined>();
   /** Nodes whose agent had no NetworkConfig: their grace period begins anew when there is one. */
@@ -63,7 +56,7 @@ export class AgentPresence {
     this.#context = context;
     this.#graceMs = options.graceMs ?? graceMs;
     this.#queue = new KeyedQueue({ name: 'agents', work: (node) => this.#write(node), log: context.log });
-    this.#pods = new Reflector<AgentPod>(context.client, sources.Pod.type, {
+    this.#pods = new Reflector<PodObject>(context.client, sources.Pod.type, {
       namespace: systemNamespace,
       labelSelector: agentPods,
       onEvent: ({ object }) => this.#look(object.spec?.nodeName),
@@ -114,7 +107,7 @@ export class AgentPresence {
   }
 
   /** The agent's pods on a node: two while one replaces the other, and none while Subnetes is being uninstalled. */
-  #agentsOf(node: string): readonly AgentPod[] {
+  #agentsOf(node: string): readonly PodObject[] {
     return [...this.#pods.objects()].filter(({ spec }) => spec?.nodeName === node);
   }
 
@@ -182,5 +175,5 @@ function doubted(object: KubeObject): object | undefined {
   return { status: { conditions: buildConditions(verdicts, { generation, previous, now: new Date() }) } };
 }
 
-const isReady = ({ status }: AgentPod): boolean =>
+const isReady = ({ status }: PodObject): boolean =>
   status?.conditions?.some(({ type, status: value }) => type === 'Ready' && value === 'True') === true;

@@ -5,6 +5,7 @@ import { defaultName, systemNamespace } from '../../../src/api/group.ts';
 import type { NetworkConfig } from '../../../src/api/index.ts';
 import { configMaps, nodes, pods } from '../../../src/kube/built-in.ts';
 import { type KubeClient, KubeError, type KubeObject, Reflector } from '../../../src/kube/index.ts';
+import type { PodObject } from '../../../src/kube/objects.ts';
 import type { Log } from '../../../src/log.ts';
 import { installationLabels } from '../../install/manifest.ts';
 import { ovnPrograms } from '../../install/ovn-workloads.ts';
@@ -66,7 +67,7 @@ export class KubeKeeperApi implements KeeperApi {
 
   async occupiedNodes(): Promise<readonly string[]> {
     const selection = { namespace: systemNamespace, labelSelector: `${componentLabel}=${ovnPrograms.central}` };
-    const { items } = await this.#client.list<KubeObject & { spec: { nodeName?: string } }>(pods, selection);
+    const { items } = await this.#client.list<PodObject>(pods, selection);
     return items.flatMap(({ spec }) => spec.nodeName ?? []);
   }
 

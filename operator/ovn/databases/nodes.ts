@@ -1,19 +1,10 @@
 /** What the keeper needs to know of Nodes. Pure. */
-import type { KubeObject } from '../../../src/kube/index.ts';
+
+import type { NodeObject } from '../../../src/kube/objects.ts';
 import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
 import { matches } from './selector.ts';
 
-/** A Node, as far as it is read. */
-export interface NodeObject extends KubeObject {
-  readonly spec?: {
-    readonly unschedulable?: boolean;
-    readonly taints?: readonly { readonly key: string; readonly value?: string }[];
-  };
-  readonly status?: {
-    readonly addresses?: readonly { readonly type: string; readonly address: string }[];
-    readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-  };
-}
+export type { NodeObject };
 
 export interface NodeView {
   readonly name: string;

@@ -1,13 +1,12 @@
 /** The ConfigMap that holds the plans and the reports. */
+
 import { systemNamespace } from '../../../src/api/group.ts';
-import type { KubeObject } from '../../../src/kube/index.ts';
+import type { ConfigMapObject } from '../../../src/kube/objects.ts';
 import { type Both, both, type Database, type Plans, type Report } from './plan.ts';
 
 export const recordRef = { namespace: systemNamespace, name: 'ovn-databases' } as const;
 
-export interface RecordObject extends KubeObject {
-  readonly data?: Readonly<Record<string, string>>;
-}
+export type RecordObject = ConfigMapObject;
 
 /** What the keeper says to people about one database. */
 export interface Summary {

@@ -14,11 +14,13 @@ import { overview } from '../../../../operator/cli/move/move.ts';
 import type { FileReport, FileTask } from '../../../../operator/cli/move/node-files.ts';
 import { run } from '../../../../tools/command.ts';
 
-const flanneld = (container: DaemonSetObject['spec']['template']['spec']['containers'][number]): DaemonSetObject => ({
+const flanneld = (
+  container: Partial<DaemonSetObject['spec']['template']['spec']['containers'][number]>,
+): DaemonSetObject => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: { name: 'kube-flannel-ds', namespace: 'kube-flannel' },
-  spec: { template: { spec: { containers: [container] } } },
+  spec: { selector: {}, template: { spec: { containers: [{ name: 'flanneld', ...container }] } } },
 });
 const usual = flanneld({ command: ['/opt/bin/flanneld'], args: ['--ip-masq', '--kube-subnet-mgr'] });
 
@@ -158,9 +160,9 @@ describe('the move of a node', () => {
         namespace,
         ownerReferences: kind ? [{ apiVersion: 'v1', kind, name, uid: name, controller: true }] : [],
       },
-      spec: { volumes },
+      spec: { containers: [], volumes },
     });
-    const cache = [{ emptyDir: {} }];
+    const cache = [{ name: 'cache', emptyDir: {} }];
     const plan = drainPlan([
       pod('web', 'ReplicaSet'),
       pod('db', 'StatefulSet', cache),

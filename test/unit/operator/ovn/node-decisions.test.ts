@@ -83,10 +83,20 @@ describe('a node of the databases', () => {
 
   it('counts as draining under the taints of Karpenter and of an update of EKS', () => {
     const isDraining = (key: string, value = '') =>
-      viewsOf([{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' }, spec: { taints: [{ key, value }] } }], {
-        nodes: [],
-        selector: undefined,
-      }).get('n')?.isDraining;
+      viewsOf(
+        [
+          {
+            apiVersion: 'v1',
+            kind: 'Node',
+            metadata: { name: 'n' },
+            spec: { taints: [{ key, value, effect: 'NoSchedule' }] },
+          },
+        ],
+        {
+          nodes: [],
+          selector: undefined,
+        },
+      ).get('n')?.isDraining;
     assert.equal(isDraining('karpenter.sh/disrupted'), true);
     assert.equal(isDraining('eks.amazonaws.com/nodegroup', 'unschedulable'), true);
     assert.equal(isDraining('eks.amazonaws.com/nodegroup', 'system'), false);

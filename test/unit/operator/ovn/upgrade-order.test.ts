@@ -60,7 +60,7 @@ describe('the order of an upgrade of the bundled OVN', () => {
 
   it('does not count a new pod that waits for the place of an old one, but one that waits for a free node', () => {
     const waitsFor = (node: string): { readonly spec: Placement } => {
-      const nodeSelectorTerms = [{ matchFields: [{ values: [node] }] }];
+      const nodeSelectorTerms = [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }];
       return {
         spec: { affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } } },
       };
