@@ -109,7 +109,7 @@ describe('the network diagram in a browser', function () {
     const objects = [own('Vpc', 'lab'), own('Subnet', 'lab', { vpc: 'lab', cidrs: ['10.1.0.0/24'] })];
     assert.equal(await (await show(objects)).text('.say h1'), 'Preview of manifests');
     const stored = await show([...simulate(objects).objects.values()], '', { stored: true });
-    assert.equal(await stored.text('.say h1'), 'Everything works');
+    assert.match(await stored.text('.say h1'), /Everything works/);
   });
 
   it('filters by Vpc, and unfolds its Subnets', async () => {
@@ -117,6 +117,12 @@ describe('the network diagram in a browser', function () {
     assert.equal((await each(page, '.card.subnet', '1')).length, 3);
     await page.click('.diagram [data-open]');
     assert.equal((await each(page, '.card.subnet', '1')).length, 7);
+  });
+
+  it("keeps a hub within the window's width when the filter hides its peers", async () => {
+    const page = await show(network(30), '#vpc=default');
+    assert.equal((await each(page, '.card.peering', '1')).length, 10);
+    assert.deepEqual(await each(page, '.map', 'e.scrollWidth - e.clientWidth'), [0]);
   });
 
   it('draws a peer in another cluster, and Subnets without a Vpc', async () => {

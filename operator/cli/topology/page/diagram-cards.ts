@@ -134,5 +134,5 @@ export function referenceCard(view: View, vpc: string, cluster: string | undefin
       line(text(`in cluster ${cluster}`)),
     ]);
   const name = view.model.get(key) ? button(view, key, vpc) : text(`${vpc} (not found)`);
-  return card(view, `reference/${key}`, 'reference', [line(soft('to Vpc'), name)]);
+  return card(view, `reference/${key}`, 'reference', [line(soft('Vpc'), name)]);
 }

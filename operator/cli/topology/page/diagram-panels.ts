@@ -81,31 +81,48 @@ function grouped(branches: readonly Branch[], maxVpcs: number): readonly (readon
 
 const otherEnd = ({ vpc, peer }: Peering, name: string): string => (vpc === name ? peer : vpc);
 
+/** The link from a Vpc to a peering, and from there to a peer that is not in the panel. */
+type PeeringLinks = readonly [own: Link, onward?: Link];
+
 /** A peering between two panels is drawn at the Vpc with fewer peerings, so that a hub's panel stays small. */
 function peeringLinks(
   view: View,
   branch: Branch,
   group: readonly Branch[],
   all: ReadonlyMap<string, Branch>,
-): readonly Link[] {
-  return branch.peerings.flatMap((peering) => {
+): readonly PeeringLinks[] {
+  return branch.peerings.flatMap((peering): readonly PeeringLinks[] => {
     const name = otherEnd(peering, branch.vpc.name);
     const other = peering.cluster === undefined ? all.get(name) : undefined;
     const middle = peeringCard(view, peering);
     const own = { from: branch.box, to: middle, owner: peering.key, isLit: view.lit.has(peering.key) };
-    if (other && group.includes(other)) return [own];
+    if (other && group.includes(other)) return [[own]];
     if (other && other.peerings.length < branch.peerings.length) return [];
-    return [own, { ...own, from: middle, to: referenceCard(view, name, peering.cluster) }];
+    return [[own, { ...own, from: middle, to: referenceCard(view, name, peering.cluster) }]];
   });
+}
+
+function panelOf(links: readonly Link[], boxes: readonly Card[] = []): Panel {
+  const cards = [...links.flatMap(({ from, to }) => [from, to]), ...boxes];
+  return { cards: [...new Map(cards.map((card) => [card.id, card])).values()], links };
 }
 
 export function panelsOf(view: View, { vpcs, showsLoose }: Shown, maxVpcs: number): readonly Panel[] {
   const { model } = view;
   const branches = new Map(vpcs.map((each) => [each.vpc.name, branchOf(view, each)]));
-  const panels = grouped([...branches.values()], maxVpcs).map((group): Panel => {
-    const links = group.flatMap((branch) => [...branch.links, ...peeringLinks(view, branch, group, branches)]);
-    const cards = [...links.flatMap(({ from, to }) => [from, to]), ...group.map(({ box }) => box)];
-    return { cards: [...new Map(cards.map((card) => [card.id, card])).values()], links };
+  const panels = grouped([...branches.values()], maxVpcs).flatMap((group) => {
+    const links = group.flatMap((branch) => branch.links);
+    const detached: Panel[] = [];
+    for (const branch of group) {
+      const peerings = peeringLinks(view, branch, group, branches);
+      const from = referenceCard(view, branch.vpc.name, undefined);
+      // A hub whose peers are filtered out has more peerings than fit into a row. Each then gets its own panel.
+      for (const [own, onward] of peerings)
+        if (onward && peerings.length > maxVpcs) detached.push(panelOf([{ ...own, from }, onward]));
+        else links.push(own, ...(onward ? [onward] : []));
+    }
+    const boxes = group.map(({ box }) => box);
+    return [panelOf(links, boxes), ...detached];
   });
   const drawn = new Set(panels.flatMap(({ cards }) => cards.map(({ id }) => id)));
   const loose = [...model.things.values()]
@@ -115,6 +132,6 @@ export function panelsOf(view: View, { vpcs, showsLoose }: Shown, maxVpcs: numbe
   // Isolated Vpcs come last, where their boxes fill whole rows.
   return [
     ...panels.sort((a, b) => Number(a.links.length === 0) - Number(b.links.length === 0)),
-    ...loose.map((card) => ({ cards: [card], links: [] })),
+    ...loose.map((card) => panelOf([], [card])),
   ];
 }
