@@ -46,6 +46,8 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'guides/unmanaged-subnets': {},
   'guides/virtual-ips': {},
   'guides/flow-export': {},
+  'guides/bgp': { 'subnetes why': /198\.19\.3\./ },
+  'guides/routed-gateways': {},
 };
 
 /** One shell command: a line with its continuation lines or its here-document. */
@@ -60,9 +62,12 @@ interface Block {
 function partsOf(page: string): Readonly<Record<'steps' | 'undo', readonly Block[]>> {
   const [steps = '', rest] = readFileSync(join(repository, `docs/${page}.md`), 'utf8').split(/^##+ Undo$/m);
   const blocksIn = (markdown: string): readonly Block[] =>
-    [...markdown.matchAll(/^(<!-- not on the demo -->\n+)?```(\w*)\n(.*?)^```$/gms)]
+    [...markdown.matchAll(/(<!-- not on the demo -->\n+)?^( *)```(\w*)\n(.*?)^ *```$/gms)]
       .filter(([, skipped]) => !skipped)
-      .map(([, , language = '', text = '']) => ({ language, text }));
+      .map(([, , indent, language = '', text = '']) => ({
+        language,
+        text: text.replaceAll(new RegExp(`^${indent}`, 'gm'), ''),
+      }));
   const undo = blocksIn(rest?.split(/^## /m)[0] ?? '');
   return { steps: blocksIn(steps), undo };
 }
@@ -108,7 +113,7 @@ describe('the guides, on the demo', function () {
       (output) => ({ ...output, exitCode: 0 }),
       (error: unknown) => (error instanceof CommandError ? error : Promise.reject(error)),
     );
-    assert.equal(exitCode, Number(/#.*exits with (\d)/.exec(line)?.[1] ?? 0), `${line}\n${stdout}${stderr}`);
+    assert.equal(exitCode, Number(/#.*exits with (\d+)/.exec(line)?.[1] ?? 0), `${line}\n${stdout}${stderr}`);
     const promised = /#.*prints "([^"]*)"/.exec(line)?.[1] ?? '';
     assert.ok(`${stdout}${stderr}`.includes(promised), `${line}\n${stdout}${stderr}`);
     return stdout;
