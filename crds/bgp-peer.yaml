@@ -263,9 +263,6 @@ spec:
                       hostRoutes:
                         type: boolean
                         description: Each node also announces the addresses of its own pods in the Subnet.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       communities:
                         type: array
                         description: The communities of these routes.
@@ -293,7 +290,7 @@ spec:
                     x-kubernetes-validations:
                       - rule: "(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1"
                         message: "must name one thing: write exactly one of loadBalancerIPPool, subnet and cidr"
-                      - rule: "!has(self.hostRoutes) || has(self.subnet)"
+                      - rule: "!(has(self.hostRoutes) && self.hostRoutes) || has(self.subnet)"
                         fieldPath: .hostRoutes
                         message: "needs subnet: remove it, because the addresses of Services are always announced one by one"
                   x-kubernetes-list-type: atomic

@@ -131,9 +131,6 @@ spec:
                     follow:
                       type: boolean
                       description: Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
-                      x-kubernetes-validations:
-                        - rule: self
-                          message: "can only be true: remove the field instead of writing false"
                     sinceSeconds:
                       type: integer
                       description: How far back in the history the answer begins, in seconds.
@@ -179,7 +176,7 @@ spec:
                         - Allowed
                         - Dropped
                   x-kubernetes-validations:
-                    - rule: has(self.sinceSeconds) || has(self.follow)
+                    - rule: has(self.sinceSeconds) || (has(self.follow) && self.follow)
                       message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object

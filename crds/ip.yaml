@@ -122,9 +122,6 @@ spec:
                 floating:
                   type: boolean
                   description: "Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions."
-                  x-kubernetes-validations:
-                    - rule: self
-                      message: "can only be true: remove the field instead of writing false"
                 virtual:
                   type: object
                   description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
@@ -418,25 +415,25 @@ spec:
                 - rule: "!has(oldSelf.attachment) || (has(self.attachment) && self.attachment == oldSelf.attachment)"
                   fieldPath: .attachment
                   message: "can't be changed: only the controller writes it, when it creates the IP of a pod"
-                - rule: "!has(self.virtual) || !(has(self.target) || has(self.floating) || has(self.mac))"
+                - rule: "!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))"
                   fieldPath: .virtual
                   message: "moves between the pods of its podSelector and has their MAC addresses: remove target, floating and mac"
                 - rule: has(self.virtual) == has(oldSelf.virtual)
                   fieldPath: .virtual
                   message: "can't be added or removed: delete this IP, and create another one with the same addresses"
-                - rule: "!has(self.floating) || !has(self.mac)"
+                - rule: "!(has(self.floating) && self.floating) || !has(self.mac)"
                   fieldPath: .mac
                   message: "is not possible for a floating address, which has the MAC address of its Gateway: remove mac"
-                - rule: "!has(self.floating) || self.reclaimPolicy == 'Retain'"
+                - rule: "!(has(self.floating) && self.floating) || self.reclaimPolicy == 'Retain'"
                   fieldPath: .reclaimPolicy
                   message: "must be Retain for a floating address, which stays when its pod is deleted: remove reclaimPolicy"
-                - rule: has(self.floating) == has(oldSelf.floating) || !has(oldSelf.target)
+                - rule: (has(self.floating) && self.floating) == (has(oldSelf.floating) && oldSelf.floating) || !has(oldSelf.target)
                   fieldPath: .floating
                   message: "can't be changed while target is set: remove target first"
-                - rule: "!has(self.qos) || has(self.floating)"
+                - rule: "!has(self.qos) || (has(self.floating) && self.floating)"
                   fieldPath: .qos
                   message: "is only for a floating address: remove it, and limit the pod with a QoSPolicy"
-                - rule: "!has(self.target) || self.target.kind != 'IP' || (has(self.floating) && self.interface == 'eth0')"
+                - rule: "!has(self.target) || self.target.kind != 'IP' || ((has(self.floating) && self.floating) && self.interface == 'eth0')"
                   fieldPath: .target
                   message: "can be an IP only for a floating address: write floating: true, and leave interface out"
             status:

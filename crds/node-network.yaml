@@ -143,9 +143,6 @@ spec:
                       shared:
                         type: boolean
                         description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                     required:
                       - name
                       - interface

@@ -61,9 +61,6 @@ spec:
                 staticRoutes:
                   type: boolean
                   description: Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
-                  x-kubernetes-validations:
-                    - rule: self
-                      message: "can only be true: remove the field instead of writing false"
                 uplinks:
                   type: array
                   description: "The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected."
@@ -143,27 +140,21 @@ spec:
                       routed:
                         type: boolean
                         description: Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       shared:
                         type: boolean
                         description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                     x-kubernetes-validations:
-                      - rule: has(self.interface) != has(self.routed)
+                      - rule: has(self.interface) != (has(self.routed) && self.routed)
                         message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
-                      - rule: "!has(self.routed) || !has(self.shared)"
+                      - rule: "!(has(self.routed) && self.routed) || !(has(self.shared) && self.shared)"
                         message: "is routed, so it has no NIC to share: remove shared"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])
                       message: "has entries after one that selects every node, which are never used: write that one last, or give it a nodeSelector"
-                    - rule: self.all(u, has(u.routed)) || self.all(u, !has(u.routed))
+                    - rule: self.all(u, (has(u.routed) && u.routed)) || self.all(u, !(has(u.routed) && u.routed))
                       message: "mix NICs with routed: write routed: true in all entries or in none"
-                    - rule: self.exists(u, has(u.routed)) == oldSelf.exists(u, has(u.routed))
+                    - rule: self.exists(u, (has(u.routed) && u.routed)) == oldSelf.exists(u, (has(u.routed) && u.routed))
                       message: "cannot change between NICs and routed: create another ProviderNetwork"
                 mtu:
                   type: integer
@@ -173,7 +164,7 @@ spec:
               required:
                 - uplinks
               x-kubernetes-validations:
-                - rule: "!has(self.staticRoutes) || self.uplinks.all(u, has(u.routed))"
+                - rule: "!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))"
                   fieldPath: .staticRoutes
                   message: "needs routed uplinks: remove it, because routers reach a physical network by themselves"
             status:

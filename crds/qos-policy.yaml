@@ -282,9 +282,6 @@ spec:
                       unlimited:
                         type: boolean
                         description: No limit except the Subnet's.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       dscp:
                         type: integer
                         description: The DSCP value that packets get; Egress only.
@@ -296,9 +293,9 @@ spec:
                     x-kubernetes-validations:
                       - rule: has(self.cidrs) || has(self.ports)
                         message: "matches nothing: write cidrs, ports or both; limits for all traffic belong in spec.ingress and spec.egress"
-                      - rule: has(self.rate) || has(self.unlimited) || has(self.dscp)
+                      - rule: has(self.rate) || (has(self.unlimited) && self.unlimited) || has(self.dscp)
                         message: "has no effect: write rate, unlimited: true or dscp"
-                      - rule: "!has(self.rate) || !has(self.unlimited)"
+                      - rule: "!has(self.rate) || !(has(self.unlimited) && self.unlimited)"
                         message: "rate and unlimited exclude each other: remove one of them"
                       - rule: "!has(self.burst) || has(self.rate)"
                         message: "burst needs rate: add rate, or remove burst"

@@ -196,6 +196,8 @@ spec:
                         message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
+                    - rule: self.all(g, !g.matches('^[a-z][a-z0-9-]*$'))
+                      message: "takes the addresses of the Subnet's router: write the names of Gateways into egress.gateways"
                     - rule: self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 gateway"
                 excludes:
@@ -395,9 +397,6 @@ spec:
                 default:
                   type: boolean
                   description: Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
-                  x-kubernetes-validations:
-                    - rule: self
-                      message: "can only be true: remove the field instead of writing false"
                 namespaceSelector:
                   type: object
                   description: Serves pods of the namespaces with these labels; absent means none, {} means all.
@@ -991,7 +990,7 @@ spec:
                   message: "an Unmanaged Subnet gives no addresses: remove cidrs, gateways, excludes, pools, virtualIPs and dhcp"
                 - rule: self.type != 'Unmanaged' || (!has(self.vpc) && !has(self.evpn) && self.isolation.mode == 'Open' && self.egress.mode == 'Auto' && !(has(self.physical) && has(self.physical.routerAddresses)))
                   message: "an Unmanaged Subnet is in no Vpc and has no router: remove vpc, isolation, egress, evpn and physical.routerAddresses"
-                - rule: self.type != 'Unmanaged' || (!has(self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')
+                - rule: self.type != 'Unmanaged' || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')
                   message: "an Unmanaged Subnet is only for NetworkAttachments, because eth0 needs an address: write allowedNamespaces with from: Selector, All or None, and neither default nor namespaceSelector"
                 - rule: has(self.vpc) || self.type != 'Overlay'
                   message: "has no vpc: add vpc with the name of the Vpc that this Subnet belongs to"
@@ -1001,7 +1000,7 @@ spec:
                   message: "physical needs type: External: write type: External, or remove physical"
                 - rule: self.type != 'External' || (has(self.gateways) && self.gateways.size() == self.cidrs.size())
                   message: "an External Subnet needs gateways, the physical router's address in each of its cidrs: add them"
-                - rule: self.type != 'External' || has(self.vpc) || (!has(self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')
+                - rule: self.type != 'External' || has(self.vpc) || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')
                   message: "an External Subnet without vpc has no pods: add vpc, or remove default, namespaceSelector, mtu, qos and dhcp"
                 - rule: self.type != 'External' || (self.isolation.mode == 'Open' && self.routerAdvertisements.mode == 'Disabled' && self.egress.mode == 'Auto')
                   message: "isolation, egress and routerAdvertisements are not possible with type: External, because the physical router decides: remove them, and restrict pods with NetworkPolicies"
@@ -1023,7 +1022,7 @@ spec:
                 - rule: "!has(self.pools) || !self.cidrs.all(c, isCIDR(c)) || self.pools.all(p, p.ranges.all(e, e.split('-').all(a, !isIP(a) || self.cidrs.exists(c, cidr(c).containsIP(a)))))"
                   fieldPath: .pools
                   message: "contain an address outside cidrs: write addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9 for 10.1.0.0/24"
-                - rule: "!has(self.default) || !has(self.namespaceSelector)"
+                - rule: "!(has(self.default) && self.default) || !has(self.namespaceSelector)"
                   message: "default: true and namespaceSelector exclude each other: a default Subnet serves the pods that no selector serves; remove one of them"
                 - rule: "!has(self.evpn) || self.type != 'External'"
                   fieldPath: .evpn

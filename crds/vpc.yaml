@@ -167,27 +167,21 @@ spec:
                       blackhole:
                         type: boolean
                         description: Drops the packets.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       forwarding:
                         type: boolean
                         description: Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                     required:
                       - name
                     x-kubernetes-validations:
                       - rule: has(self.destination) != has(self.source)
                         message: write exactly one of destination (packets to a range) and source (packets from a range)
-                      - rule: has(self.nextHops) != has(self.blackhole)
+                      - rule: has(self.nextHops) != (has(self.blackhole) && self.blackhole)
                         message: "write exactly one of nextHops (where the packets go) and blackhole: true (drop them)"
                       - rule: "!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())"
                         message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
                       - rule: "!has(self.nextHops) || !has(self.source) || !isCIDR(self.source) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.source).ip().family())"
                         message: "nextHops are not of the source's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
-                      - rule: "!has(self.forwarding) || (has(self.destination) && has(self.nextHops))"
+                      - rule: "!(has(self.forwarding) && self.forwarding) || (has(self.destination) && has(self.nextHops))"
                         fieldPath: .forwarding
                         message: "needs a destination and nextHops: write both, or remove forwarding"
                   x-kubernetes-list-type: map

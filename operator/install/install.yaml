@@ -177,27 +177,21 @@ spec:
                       blackhole:
                         type: boolean
                         description: Drops the packets.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       forwarding:
                         type: boolean
                         description: Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                     required:
                       - name
                     x-kubernetes-validations:
                       - rule: has(self.destination) != has(self.source)
                         message: write exactly one of destination (packets to a range) and source (packets from a range)
-                      - rule: has(self.nextHops) != has(self.blackhole)
+                      - rule: has(self.nextHops) != (has(self.blackhole) && self.blackhole)
                         message: "write exactly one of nextHops (where the packets go) and blackhole: true (drop them)"
                       - rule: "!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())"
                         message: "nextHops are not of the destination's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
                       - rule: "!has(self.nextHops) || !has(self.source) || !isCIDR(self.source) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.source).ip().family())"
                         message: "nextHops are not of the source's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range"
-                      - rule: "!has(self.forwarding) || (has(self.destination) && has(self.nextHops))"
+                      - rule: "!(has(self.forwarding) && self.forwarding) || (has(self.destination) && has(self.nextHops))"
                         fieldPath: .forwarding
                         message: "needs a destination and nextHops: write both, or remove forwarding"
                   x-kubernetes-list-type: map
@@ -1853,6 +1847,8 @@ spec:
                         message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
+                    - rule: self.all(g, !g.matches('^[a-z][a-z0-9-]*$'))
+                      message: "takes the addresses of the Subnet's router: write the names of Gateways into egress.gateways"
                     - rule: self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 gateway"
                 excludes:
@@ -2052,9 +2048,6 @@ spec:
                 default:
                   type: boolean
                   description: Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
-                  x-kubernetes-validations:
-                    - rule: self
-                      message: "can only be true: remove the field instead of writing false"
                 namespaceSelector:
                   type: object
                   description: Serves pods of the namespaces with these labels; absent means none, {} means all.
@@ -2648,7 +2641,7 @@ spec:
                   message: "an Unmanaged Subnet gives no addresses: remove cidrs, gateways, excludes, pools, virtualIPs and dhcp"
                 - rule: self.type != 'Unmanaged' || (!has(self.vpc) && !has(self.evpn) && self.isolation.mode == 'Open' && self.egress.mode == 'Auto' && !(has(self.physical) && has(self.physical.routerAddresses)))
                   message: "an Unmanaged Subnet is in no Vpc and has no router: remove vpc, isolation, egress, evpn and physical.routerAddresses"
-                - rule: self.type != 'Unmanaged' || (!has(self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')
+                - rule: self.type != 'Unmanaged' || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')
                   message: "an Unmanaged Subnet is only for NetworkAttachments, because eth0 needs an address: write allowedNamespaces with from: Selector, All or None, and neither default nor namespaceSelector"
                 - rule: has(self.vpc) || self.type != 'Overlay'
                   message: "has no vpc: add vpc with the name of the Vpc that this Subnet belongs to"
@@ -2658,7 +2651,7 @@ spec:
                   message: "physical needs type: External: write type: External, or remove physical"
                 - rule: self.type != 'External' || (has(self.gateways) && self.gateways.size() == self.cidrs.size())
                   message: "an External Subnet needs gateways, the physical router's address in each of its cidrs: add them"
-                - rule: self.type != 'External' || has(self.vpc) || (!has(self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')
+                - rule: self.type != 'External' || has(self.vpc) || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')
                   message: "an External Subnet without vpc has no pods: add vpc, or remove default, namespaceSelector, mtu, qos and dhcp"
                 - rule: self.type != 'External' || (self.isolation.mode == 'Open' && self.routerAdvertisements.mode == 'Disabled' && self.egress.mode == 'Auto')
                   message: "isolation, egress and routerAdvertisements are not possible with type: External, because the physical router decides: remove them, and restrict pods with NetworkPolicies"
@@ -2680,7 +2673,7 @@ spec:
                 - rule: "!has(self.pools) || !self.cidrs.all(c, isCIDR(c)) || self.pools.all(p, p.ranges.all(e, e.split('-').all(a, !isIP(a) || self.cidrs.exists(c, cidr(c).containsIP(a)))))"
                   fieldPath: .pools
                   message: "contain an address outside cidrs: write addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9 for 10.1.0.0/24"
-                - rule: "!has(self.default) || !has(self.namespaceSelector)"
+                - rule: "!(has(self.default) && self.default) || !has(self.namespaceSelector)"
                   message: "default: true and namespaceSelector exclude each other: a default Subnet serves the pods that no selector serves; remove one of them"
                 - rule: "!has(self.evpn) || self.type != 'External'"
                   fieldPath: .evpn
@@ -4820,9 +4813,6 @@ spec:
                 floating:
                   type: boolean
                   description: "Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions."
-                  x-kubernetes-validations:
-                    - rule: self
-                      message: "can only be true: remove the field instead of writing false"
                 virtual:
                   type: object
                   description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
@@ -5116,25 +5106,25 @@ spec:
                 - rule: "!has(oldSelf.attachment) || (has(self.attachment) && self.attachment == oldSelf.attachment)"
                   fieldPath: .attachment
                   message: "can't be changed: only the controller writes it, when it creates the IP of a pod"
-                - rule: "!has(self.virtual) || !(has(self.target) || has(self.floating) || has(self.mac))"
+                - rule: "!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))"
                   fieldPath: .virtual
                   message: "moves between the pods of its podSelector and has their MAC addresses: remove target, floating and mac"
                 - rule: has(self.virtual) == has(oldSelf.virtual)
                   fieldPath: .virtual
                   message: "can't be added or removed: delete this IP, and create another one with the same addresses"
-                - rule: "!has(self.floating) || !has(self.mac)"
+                - rule: "!(has(self.floating) && self.floating) || !has(self.mac)"
                   fieldPath: .mac
                   message: "is not possible for a floating address, which has the MAC address of its Gateway: remove mac"
-                - rule: "!has(self.floating) || self.reclaimPolicy == 'Retain'"
+                - rule: "!(has(self.floating) && self.floating) || self.reclaimPolicy == 'Retain'"
                   fieldPath: .reclaimPolicy
                   message: "must be Retain for a floating address, which stays when its pod is deleted: remove reclaimPolicy"
-                - rule: has(self.floating) == has(oldSelf.floating) || !has(oldSelf.target)
+                - rule: (has(self.floating) && self.floating) == (has(oldSelf.floating) && oldSelf.floating) || !has(oldSelf.target)
                   fieldPath: .floating
                   message: "can't be changed while target is set: remove target first"
-                - rule: "!has(self.qos) || has(self.floating)"
+                - rule: "!has(self.qos) || (has(self.floating) && self.floating)"
                   fieldPath: .qos
                   message: "is only for a floating address: remove it, and limit the pod with a QoSPolicy"
-                - rule: "!has(self.target) || self.target.kind != 'IP' || (has(self.floating) && self.interface == 'eth0')"
+                - rule: "!has(self.target) || self.target.kind != 'IP' || ((has(self.floating) && self.floating) && self.interface == 'eth0')"
                   fieldPath: .target
                   message: "can be an IP only for a floating address: write floating: true, and leave interface out"
             status:
@@ -6896,9 +6886,6 @@ spec:
                       unlimited:
                         type: boolean
                         description: No limit except the Subnet's.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       dscp:
                         type: integer
                         description: The DSCP value that packets get; Egress only.
@@ -6910,9 +6897,9 @@ spec:
                     x-kubernetes-validations:
                       - rule: has(self.cidrs) || has(self.ports)
                         message: "matches nothing: write cidrs, ports or both; limits for all traffic belong in spec.ingress and spec.egress"
-                      - rule: has(self.rate) || has(self.unlimited) || has(self.dscp)
+                      - rule: has(self.rate) || (has(self.unlimited) && self.unlimited) || has(self.dscp)
                         message: "has no effect: write rate, unlimited: true or dscp"
-                      - rule: "!has(self.rate) || !has(self.unlimited)"
+                      - rule: "!has(self.rate) || !(has(self.unlimited) && self.unlimited)"
                         message: "rate and unlimited exclude each other: remove one of them"
                       - rule: "!has(self.burst) || has(self.rate)"
                         message: "burst needs rate: add rate, or remove burst"
@@ -8368,9 +8355,6 @@ spec:
                 staticRoutes:
                   type: boolean
                   description: Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
-                  x-kubernetes-validations:
-                    - rule: self
-                      message: "can only be true: remove the field instead of writing false"
                 uplinks:
                   type: array
                   description: "The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected."
@@ -8450,27 +8434,21 @@ spec:
                       routed:
                         type: boolean
                         description: Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       shared:
                         type: boolean
                         description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                     x-kubernetes-validations:
-                      - rule: has(self.interface) != has(self.routed)
+                      - rule: has(self.interface) != (has(self.routed) && self.routed)
                         message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
-                      - rule: "!has(self.routed) || !has(self.shared)"
+                      - rule: "!(has(self.routed) && self.routed) || !(has(self.shared) && self.shared)"
                         message: "is routed, so it has no NIC to share: remove shared"
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])
                       message: "has entries after one that selects every node, which are never used: write that one last, or give it a nodeSelector"
-                    - rule: self.all(u, has(u.routed)) || self.all(u, !has(u.routed))
+                    - rule: self.all(u, (has(u.routed) && u.routed)) || self.all(u, !(has(u.routed) && u.routed))
                       message: "mix NICs with routed: write routed: true in all entries or in none"
-                    - rule: self.exists(u, has(u.routed)) == oldSelf.exists(u, has(u.routed))
+                    - rule: self.exists(u, (has(u.routed) && u.routed)) == oldSelf.exists(u, (has(u.routed) && u.routed))
                       message: "cannot change between NICs and routed: create another ProviderNetwork"
                 mtu:
                   type: integer
@@ -8480,7 +8458,7 @@ spec:
               required:
                 - uplinks
               x-kubernetes-validations:
-                - rule: "!has(self.staticRoutes) || self.uplinks.all(u, has(u.routed))"
+                - rule: "!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))"
                   fieldPath: .staticRoutes
                   message: "needs routed uplinks: remove it, because routers reach a physical network by themselves"
             status:
@@ -8867,9 +8845,6 @@ spec:
                       hostRoutes:
                         type: boolean
                         description: Each node also announces the addresses of its own pods in the Subnet.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                       communities:
                         type: array
                         description: The communities of these routes.
@@ -8897,7 +8872,7 @@ spec:
                     x-kubernetes-validations:
                       - rule: "(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1"
                         message: "must name one thing: write exactly one of loadBalancerIPPool, subnet and cidr"
-                      - rule: "!has(self.hostRoutes) || has(self.subnet)"
+                      - rule: "!(has(self.hostRoutes) && self.hostRoutes) || has(self.subnet)"
                         fieldPath: .hostRoutes
                         message: "needs subnet: remove it, because the addresses of Services are always announced one by one"
                   x-kubernetes-list-type: atomic
@@ -9584,9 +9559,6 @@ spec:
                       shared:
                         type: boolean
                         description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
-                        x-kubernetes-validations:
-                          - rule: self
-                            message: "can only be true: remove the field instead of writing false"
                     required:
                       - name
                       - interface
@@ -11770,9 +11742,6 @@ spec:
                     follow:
                       type: boolean
                       description: Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
-                      x-kubernetes-validations:
-                        - rule: self
-                          message: "can only be true: remove the field instead of writing false"
                     sinceSeconds:
                       type: integer
                       description: How far back in the history the answer begins, in seconds.
@@ -11818,7 +11787,7 @@ spec:
                         - Allowed
                         - Dropped
                   x-kubernetes-validations:
-                    - rule: has(self.sinceSeconds) || has(self.follow)
+                    - rule: has(self.sinceSeconds) || (has(self.follow) && self.follow)
                       message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object

@@ -98,7 +98,7 @@ export interface BGPAnnouncementProps {
   /**
    * Each node also announces the addresses of its own pods in the Subnet.
    */
-  readonly hostRoutes?: true;
+  readonly hostRoutes?: boolean;
   /**
    * The communities of these routes.
    */

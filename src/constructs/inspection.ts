@@ -60,7 +60,7 @@ export interface InspectionFlowsProps {
   /**
    * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
    */
-  readonly follow?: true;
+  readonly follow?: boolean;
   /**
    * How far back in the history the answer begins, in seconds.
    */

@@ -21,7 +21,7 @@ export interface IPSpecProps {
   /**
    * Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions.
    */
-  readonly floating?: true;
+  readonly floating?: boolean;
   /**
    * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
    */

@@ -69,7 +69,7 @@ export interface NodeNetworkUplinkProps {
   /**
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
-  readonly shared?: true;
+  readonly shared?: boolean;
 }
 
 /**

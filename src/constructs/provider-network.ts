@@ -12,7 +12,7 @@ export interface ProviderNetworkSpecProps {
   /**
    * Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
    */
-  readonly staticRoutes?: true;
+  readonly staticRoutes?: boolean;
   /**
    * The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected.
    */
@@ -38,11 +38,11 @@ export interface ProviderNetworkUplinkProps {
   /**
    * Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
    */
-  readonly routed?: true;
+  readonly routed?: boolean;
   /**
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
-  readonly shared?: true;
+  readonly shared?: boolean;
 }
 
 /** What a {@link ProviderNetwork} is made of. */

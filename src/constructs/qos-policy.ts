@@ -94,7 +94,7 @@ export interface QoSPolicyRuleProps {
   /**
    * No limit except the Subnet's.
    */
-  readonly unlimited?: true;
+  readonly unlimited?: boolean;
   /**
    * The DSCP value that packets get; Egress only.
    */

@@ -47,7 +47,7 @@ export interface SubnetSpecProps {
   /**
    * Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
    */
-  readonly default?: true;
+  readonly default?: boolean;
   /**
    * Serves pods of the namespaces with these labels; absent means none, {} means all.
    */

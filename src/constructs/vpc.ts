@@ -72,11 +72,11 @@ export interface VpcStaticRouteProps {
   /**
    * Drops the packets.
    */
-  readonly blackhole?: true;
+  readonly blackhole?: boolean;
   /**
    * Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
    */
-  readonly forwarding?: true;
+  readonly forwarding?: boolean;
 }
 
 /**

@@ -54,7 +54,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ "{{" }} $labels.pod }} does not answer"
-            description: "Of an agent: its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. Of a controller: nothing, as long as another one leads."
+            description: If an agent is down, its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.
             runbook: operator/monitoring/README.md#subnetesprogramdown
         - alert: SubnetesBGPSessionDown
           expr: subnetes_bgp_session_up == 0
@@ -99,7 +99,7 @@ spec:
             severity: warning
           annotations:
             summary: More than a tenth of the requests of the {{ "{{" }} $labels.program }} to the API server fail
-            description: "Everything that needs the API server is slow: new pods, changes of networks. Packets flow."
+            description: "Everything that needs the API server is slow: new pods, changes of networks. Running pods keep their network."
             runbook: operator/monitoring/README.md#subnetesapierrors
         - alert: SubnetesTunnelsBroken
           expr: subnetes_tunnel_peers{loses!="nothing"} > 0
@@ -117,7 +117,7 @@ spec:
             severity: critical
           annotations:
             summary: Not all pairs of nodes are encrypted
-            description: Before encryption is enforced, these pairs send clear. Afterwards their pods cannot reach each other.
+            description: Before encryption is enforced, these pairs of nodes exchange unencrypted traffic. Afterwards their pods cannot reach each other.
             runbook: operator/monitoring/README.md#subnetesencryptionincomplete
         - alert: SubnetesKeysNotReplaced
           expr: subnetes_encryption_key_age_seconds > 32 * 86400
@@ -135,7 +135,7 @@ spec:
             severity: warning
           annotations:
             summary: The {{ "{{" }} $labels.database }} database of the bundled OVN lacks a member
-            description: Nothing while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.
+            description: There is no effect while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.
             runbook: operator/monitoring/README.md#subnetesdatabasememberlost
         - alert: SubnetesOvnDeploymentDown
           expr: max by (deployment) (subnetes_ovn_deployment_ready) == 0
@@ -144,7 +144,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ "{{" }} $labels.deployment }} has no ready pod"
-            description: Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of the others begin to end in 30 days.
+            description: Without ovn-keeper, lost members of the databases are neither reported nor replaced. Without ovn-certificates, new nodes get no network, and the certificates of existing nodes begin to expire in 30 days.
             runbook: operator/monitoring/README.md#subnetesovndeploymentdown
         - alert: SubnetesCertificateEndsSoon
           expr: min by (certificate) (subnetes_certificate_expiration_timestamp_seconds) - time() < 21 * 86400
@@ -153,7 +153,7 @@ spec:
             severity: critical
           annotations:
             summary: The {{ "{{" }} $labels.certificate }} certificate for the OVN databases ends within 21 days
-            description: After its end no new connection to a database succeeds, so new pods get no network.
+            description: After the certificate expires, no new connection to a database succeeds, so new pods get no network.
             runbook: operator/monitoring/README.md#subnetescertificateendssoon
         - alert: SubnetesNeighbourTableFull
           expr: increase(subnetes_neighbour_table_overflows_total[10m]) > 0

@@ -99,16 +99,13 @@ const tree7: RuleTree = {
 };
 const tree8: RuleTree = { items: tree7 };
 const tree9: RuleTree = {
-  rules: [{ rule: 'self', message: 'can only be true: remove the field instead of writing false' }],
-};
-const tree10: RuleTree = {
   rules: [
     {
       rule: 'has(self.destination) != has(self.source)',
       message: 'write exactly one of destination (packets to a range) and source (packets from a range)',
     },
     {
-      rule: 'has(self.nextHops) != has(self.blackhole)',
+      rule: 'has(self.nextHops) != (has(self.blackhole) && self.blackhole)',
       message: 'write exactly one of nextHops (where the packets go) and blackhole: true (drop them)',
     },
     {
@@ -122,14 +119,14 @@ const tree10: RuleTree = {
         "nextHops are not of the source's family: write IPv4 next hops for an IPv4 range, IPv6 next hops for an IPv6 range",
     },
     {
-      rule: '!has(self.forwarding) || (has(self.destination) && has(self.nextHops))',
+      rule: '!(has(self.forwarding) && self.forwarding) || (has(self.destination) && has(self.nextHops))',
       fieldPath: '.forwarding',
       message: 'needs a destination and nextHops: write both, or remove forwarding',
     },
   ],
-  fields: { name: tree5, destination: tree6, source: tree6, nextHops: tree8, blackhole: tree9, forwarding: tree9 },
+  fields: { name: tree5, destination: tree6, source: tree6, nextHops: tree8 },
 };
-const tree11: RuleTree = {
+const tree10: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, !has(a.destination) || self.exists_one(b, has(b.destination) && b.destination == a.destination))',
@@ -144,10 +141,10 @@ const tree11: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree10,
+  items: tree9,
 };
-const tree12: RuleTree = { items: tree6 };
-const tree13: RuleTree = {
+const tree11: RuleTree = { items: tree6 };
+const tree12: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -159,8 +156,8 @@ const tree13: RuleTree = {
     },
   ],
 };
-const tree14: RuleTree = { items: tree13 };
-const tree15: RuleTree = {
+const tree13: RuleTree = { items: tree12 };
+const tree14: RuleTree = {
   rules: [
     {
       rule: "self.action != 'Reroute' || has(self.nextHops)",
@@ -188,9 +185,9 @@ const tree15: RuleTree = {
       message: 'nextHops are not of the family of sources and destinations: write one policy for each family',
     },
   ],
-  fields: { name: tree5, sources: tree12, destinations: tree12, ports: tree14, nextHops: tree8 },
+  fields: { name: tree5, sources: tree11, destinations: tree11, ports: tree13, nextHops: tree8 },
 };
-const tree16: RuleTree = {
+const tree15: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.priority == a.priority))',
@@ -201,9 +198,9 @@ const tree16: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree15,
+  items: tree14,
 };
-const tree17: RuleTree = {
+const tree16: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -213,26 +210,26 @@ const tree17: RuleTree = {
     },
   ],
 };
-const tree18: RuleTree = { fields: { namespace: tree17, name: tree17 } };
-const tree19: RuleTree = {
+const tree17: RuleTree = { fields: { namespace: tree16, name: tree16 } };
+const tree18: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.namespace == a.namespace && b.name == a.name))',
       message: 'holds two entries with the same namespace and name: give each its own',
     },
   ],
-  items: tree18,
+  items: tree17,
 };
-const tree20: RuleTree = {
+const tree19: RuleTree = {
   fields: {
     nodeAttachment: tree4,
-    staticRoutes: tree11,
-    policyRoutes: tree16,
-    clusterServices: tree19,
-    servicesForNodes: tree19,
+    staticRoutes: tree10,
+    policyRoutes: tree15,
+    clusterServices: tree18,
+    servicesForNodes: tree18,
   },
 };
-const tree21: RuleTree = {
+const tree20: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -243,7 +240,7 @@ const tree21: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create a new VpcPeering" }],
 };
-const tree22: RuleTree = {
+const tree21: RuleTree = {
   rules: [
     {
       rule: 'has(self.cluster) || self.vpc != self.peer',
@@ -267,9 +264,9 @@ const tree22: RuleTree = {
       message: "can't be added or removed: create a new VpcPeering",
     },
   ],
-  fields: { vpc: tree21, peer: tree21, cluster: tree21, cidrs: tree12, peerCidrs: tree12 },
+  fields: { vpc: tree20, peer: tree20, cluster: tree20, cidrs: tree11, peerCidrs: tree11 },
 };
-const tree23: RuleTree = {
+const tree22: RuleTree = {
   rules: [
     {
       rule: "self.matches('^https://[^/?#@ ]+(/[^?# ]*)?$')",
@@ -278,7 +275,7 @@ const tree23: RuleTree = {
     },
   ],
 };
-const tree24: RuleTree = {
+const tree23: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -288,7 +285,7 @@ const tree24: RuleTree = {
     },
   ],
 };
-const tree25: RuleTree = {
+const tree24: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')",
@@ -296,7 +293,7 @@ const tree25: RuleTree = {
     },
   ],
 };
-const tree26: RuleTree = {
+const tree25: RuleTree = {
   rules: [
     {
       rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))",
@@ -304,9 +301,9 @@ const tree26: RuleTree = {
     },
   ],
   nullHint: true,
-  values: tree25,
+  values: tree24,
 };
-const tree27: RuleTree = {
+const tree26: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')",
@@ -314,8 +311,8 @@ const tree27: RuleTree = {
     },
   ],
 };
-const tree28: RuleTree = { items: tree25 };
-const tree29: RuleTree = {
+const tree27: RuleTree = { items: tree24 };
+const tree28: RuleTree = {
   rules: [
     {
       rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)",
@@ -326,20 +323,20 @@ const tree29: RuleTree = {
       message: 'has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn',
     },
   ],
-  fields: { key: tree27, values: tree28 },
+  fields: { key: tree26, values: tree27 },
 };
-const tree30: RuleTree = { items: tree29 };
-const tree31: RuleTree = { nullHint: true, fields: { matchLabels: tree26, matchExpressions: tree30 } };
-const tree32: RuleTree = {
+const tree29: RuleTree = { items: tree28 };
+const tree30: RuleTree = { nullHint: true, fields: { matchLabels: tree25, matchExpressions: tree29 } };
+const tree31: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
-  items: tree24,
+  items: tree23,
 };
-const tree33: RuleTree = { fields: { nodeSelector: tree31, preferredNodes: tree32 } };
-const tree34: RuleTree = { fields: { server: tree23, secret: tree24, placement: tree33 } };
-const tree35: RuleTree = {
+const tree32: RuleTree = { fields: { nodeSelector: tree30, preferredNodes: tree31 } };
+const tree33: RuleTree = { fields: { server: tree22, secret: tree23, placement: tree32 } };
+const tree34: RuleTree = {
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Subnet of the other type" }],
 };
-const tree36: RuleTree = {
+const tree35: RuleTree = {
   rules: [
     {
       rule: 'isIP(self)',
@@ -359,17 +356,17 @@ const tree36: RuleTree = {
     },
   ],
 };
-const tree37: RuleTree = {
+const tree36: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree36,
+  items: tree35,
 };
-const tree38: RuleTree = { nullHint: true, fields: { providerNetwork: tree17, routerAddresses: tree37 } };
-const tree39: RuleTree = {
+const tree37: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree36 } };
+const tree38: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()',
@@ -379,16 +376,20 @@ const tree39: RuleTree = {
   ],
   items: tree1,
 };
-const tree40: RuleTree = {
+const tree39: RuleTree = {
   rules: [
+    {
+      rule: "self.all(g, !g.matches('^[a-z][a-z0-9-]*$'))",
+      message: "takes the addresses of the Subnet's router: write the names of Gateways into egress.gateways",
+    },
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 gateway',
     },
   ],
-  items: tree36,
+  items: tree35,
 };
-const tree41: RuleTree = {
+const tree40: RuleTree = {
   rules: [
     {
       rule: "self.split('-').size() <= 2 && self.split('-').all(a, isIP(a))",
@@ -416,26 +417,26 @@ const tree41: RuleTree = {
     },
   ],
 };
-const tree42: RuleTree = { items: tree41 };
-const tree43: RuleTree = {
+const tree41: RuleTree = { items: tree40 };
+const tree42: RuleTree = {
   rules: [
     {
       rule: 'has(self.namespaceSelector) || has(self.podSelector)',
       message: 'selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes',
     },
   ],
-  fields: { name: tree5, ranges: tree42, namespaceSelector: tree31, podSelector: tree31 },
+  fields: { name: tree5, ranges: tree41, namespaceSelector: tree30, podSelector: tree30 },
 };
-const tree44: RuleTree = {
+const tree43: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'contains two pools with the same name: give each pool its own name',
     },
   ],
-  items: tree43,
+  items: tree42,
 };
-const tree45: RuleTree = {
+const tree44: RuleTree = {
   rules: [
     {
       rule: "self.from != 'Selector' || has(self.selector)",
@@ -446,12 +447,12 @@ const tree45: RuleTree = {
       message: 'selector needs from: Selector: write from: Selector, or remove selector',
     },
   ],
-  fields: { selector: tree31 },
+  fields: { selector: tree30 },
 };
-const tree46: RuleTree = { fields: { matchLabels: tree26, matchExpressions: tree30 } };
-const tree47: RuleTree = { nullHint: true, fields: { namespaceSelector: tree46 } };
-const tree48: RuleTree = { nullHint: true };
-const tree49: RuleTree = {
+const tree45: RuleTree = { fields: { matchLabels: tree25, matchExpressions: tree29 } };
+const tree46: RuleTree = { nullHint: true, fields: { namespaceSelector: tree45 } };
+const tree47: RuleTree = { nullHint: true };
+const tree48: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')",
@@ -462,19 +463,19 @@ const tree49: RuleTree = {
     },
   ],
 };
-const tree50: RuleTree = { nullHint: true, fields: { rate: tree49, burst: tree49 } };
-const tree51: RuleTree = { fields: { ingress: tree50, egress: tree50 } };
-const tree52: RuleTree = { items: tree17 };
-const tree53: RuleTree = {
+const tree49: RuleTree = { nullHint: true, fields: { rate: tree48, burst: tree48 } };
+const tree50: RuleTree = { fields: { ingress: tree49, egress: tree49 } };
+const tree51: RuleTree = { items: tree16 };
+const tree52: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree36,
+  items: tree35,
 };
-const tree54: RuleTree = {
+const tree53: RuleTree = {
   rules: [
     {
       rule: "self.mode != 'Centralized' || has(self.gateways)",
@@ -494,28 +495,28 @@ const tree54: RuleTree = {
         'snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions',
     },
   ],
-  fields: { gateways: tree52, snatAddresses: tree53, snatExceptions: tree12 },
+  fields: { gateways: tree51, snatAddresses: tree52, snatExceptions: tree11 },
 };
-const tree55: RuleTree = {
+const tree54: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != has(self.cidr)',
       message: 'write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)',
     },
   ],
-  fields: { subnet: tree17, cidr: tree6 },
+  fields: { subnet: tree16, cidr: tree6 },
 };
-const tree56: RuleTree = { items: tree55 };
-const tree57: RuleTree = {
+const tree55: RuleTree = { items: tree54 };
+const tree56: RuleTree = {
   rules: [
     {
       rule: "self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0",
       message: 'allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom',
     },
   ],
-  fields: { allowFrom: tree56 },
+  fields: { allowFrom: tree55 },
 };
-const tree58: RuleTree = {
+const tree57: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -526,9 +527,9 @@ const tree58: RuleTree = {
     },
   ],
 };
-const tree59: RuleTree = { items: tree58 };
-const tree60: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree59, ntpServers: tree8 } };
-const tree61: RuleTree = {
+const tree58: RuleTree = { items: tree57 };
+const tree59: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree58, ntpServers: tree8 } };
+const tree60: RuleTree = {
   rules: [
     {
       rule: '!has(self.minIntervalSeconds) || (has(self.maxIntervalSeconds) ? self.minIntervalSeconds * 4 <= self.maxIntervalSeconds * 3 : self.minIntervalSeconds <= 450)',
@@ -537,7 +538,7 @@ const tree61: RuleTree = {
     },
   ],
 };
-const tree62: RuleTree = {
+const tree61: RuleTree = {
   rules: [
     {
       rule: "self.cidrs.size() > 0 || self.type == 'Unmanaged'",
@@ -555,7 +556,7 @@ const tree62: RuleTree = {
         'an Unmanaged Subnet is in no Vpc and has no router: remove vpc, isolation, egress, evpn and physical.routerAddresses',
     },
     {
-      rule: "self.type != 'Unmanaged' || (!has(self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')",
+      rule: "self.type != 'Unmanaged' || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && self.allowedNamespaces.from != 'Served')",
       message:
         'an Unmanaged Subnet is only for NetworkAttachments, because eth0 needs an address: write allowedNamespaces with from: Selector, All or None, and neither default nor namespaceSelector',
     },
@@ -576,7 +577,7 @@ const tree62: RuleTree = {
       message: "an External Subnet needs gateways, the physical router's address in each of its cidrs: add them",
     },
     {
-      rule: "self.type != 'External' || has(self.vpc) || (!has(self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')",
+      rule: "self.type != 'External' || has(self.vpc) || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')",
       message:
         'an External Subnet without vpc has no pods: add vpc, or remove default, namespaceSelector, mtu, qos and dhcp',
     },
@@ -621,7 +622,7 @@ const tree62: RuleTree = {
         'contain an address outside cidrs: write addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9 for 10.1.0.0/24',
     },
     {
-      rule: '!has(self.default) || !has(self.namespaceSelector)',
+      rule: '!(has(self.default) && self.default) || !has(self.namespaceSelector)',
       message:
         'default: true and namespaceSelector exclude each other: a default Subnet serves the pods that no selector serves; remove one of them',
     },
@@ -647,28 +648,27 @@ const tree62: RuleTree = {
     },
   ],
   fields: {
-    type: tree35,
-    vpc: tree17,
-    physical: tree38,
-    cidrs: tree39,
-    gateways: tree40,
-    excludes: tree42,
-    pools: tree44,
-    default: tree9,
-    namespaceSelector: tree31,
-    podSelector: tree31,
-    allowedNamespaces: tree45,
-    virtualIPs: tree47,
-    limits: tree48,
-    qos: tree51,
-    egress: tree54,
-    isolation: tree57,
-    dhcp: tree60,
-    evpn: tree48,
-    routerAdvertisements: tree61,
+    type: tree34,
+    vpc: tree16,
+    physical: tree37,
+    cidrs: tree38,
+    gateways: tree39,
+    excludes: tree41,
+    pools: tree43,
+    namespaceSelector: tree30,
+    podSelector: tree30,
+    allowedNamespaces: tree44,
+    virtualIPs: tree46,
+    limits: tree47,
+    qos: tree50,
+    egress: tree53,
+    isolation: tree56,
+    dhcp: tree59,
+    evpn: tree47,
+    routerAdvertisements: tree60,
   },
 };
-const tree63: RuleTree = {
+const tree62: RuleTree = {
   rules: [
     {
       rule: "!isCIDR(self.cidr) || (self.prefixLength >= cidr(self.cidr).prefixLength() && (self.cidr.contains(':') || self.prefixLength <= 29))",
@@ -678,21 +678,21 @@ const tree63: RuleTree = {
   ],
   fields: { cidr: tree1 },
 };
-const tree64: RuleTree = {
+const tree63: RuleTree = {
   rules: [
     {
       rule: "self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))",
       message: 'has two sizes for one family: write the same prefixLength in both',
     },
   ],
-  items: tree63,
+  items: tree62,
 };
-const tree65: RuleTree = { nullHint: true, fields: { clusterServices: tree19 } };
-const tree66: RuleTree = { nullHint: true, fields: { qos: tree51, dhcp: tree60, limits: tree48 } };
-const tree67: RuleTree = { fields: { subnet: tree17 } };
-const tree68: RuleTree = { nullHint: true, fields: { ingress: tree50, egress: tree50 } };
-const tree69: RuleTree = { nullHint: true, fields: { external: tree67, placement: tree33, qos: tree68 } };
-const tree70: RuleTree = {
+const tree64: RuleTree = { nullHint: true, fields: { clusterServices: tree18 } };
+const tree65: RuleTree = { nullHint: true, fields: { qos: tree50, dhcp: tree59, limits: tree47 } };
+const tree66: RuleTree = { fields: { subnet: tree16 } };
+const tree67: RuleTree = { nullHint: true, fields: { ingress: tree49, egress: tree49 } };
+const tree68: RuleTree = { nullHint: true, fields: { external: tree66, placement: tree32, qos: tree67 } };
+const tree69: RuleTree = {
   rules: [
     {
       rule: '!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))',
@@ -718,16 +718,16 @@ const tree70: RuleTree = {
     },
   ],
   fields: {
-    ranges: tree64,
-    ownRanges: tree12,
-    vpc: tree65,
-    subnet: tree66,
-    gateway: tree69,
-    sharedVpc: tree17,
-    allowFrom: tree56,
+    ranges: tree63,
+    ownRanges: tree11,
+    vpc: tree64,
+    subnet: tree65,
+    gateway: tree68,
+    sharedVpc: tree16,
+    allowFrom: tree55,
   },
 };
-const tree71: RuleTree = {
+const tree70: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -741,8 +741,8 @@ const tree71: RuleTree = {
     },
   ],
 };
-const tree72: RuleTree = { items: tree5 };
-const tree73: RuleTree = {
+const tree71: RuleTree = { items: tree5 };
+const tree72: RuleTree = {
   rules: [
     {
       rule: '!has(self.cidrs) || !has(self.prefixLength)',
@@ -750,18 +750,18 @@ const tree73: RuleTree = {
       message: "can't be used with cidrs: remove one of the two",
     },
   ],
-  fields: { name: tree71, podSelector: tree31, cidrs: tree39, allowFrom: tree72 },
+  fields: { name: tree70, podSelector: tree30, cidrs: tree38, allowFrom: tree71 },
 };
-const tree74: RuleTree = {
+const tree73: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree73,
+  items: tree72,
 };
-const tree75: RuleTree = {
+const tree74: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())',
@@ -771,7 +771,7 @@ const tree75: RuleTree = {
   ],
   fields: { name: tree5, destination: tree6, nextHops: tree8 },
 };
-const tree76: RuleTree = {
+const tree75: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
@@ -782,14 +782,14 @@ const tree76: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree75,
+  items: tree74,
 };
-const tree77: RuleTree = { items: tree36 };
-const tree78: RuleTree = { fields: { name: tree5, cidrs: tree39, gateways: tree77 } };
-const tree79: RuleTree = { items: tree78 };
-const tree80: RuleTree = { nullHint: true, fields: { subnets: tree79, addresses: tree77, peers: tree19 } };
-const tree81: RuleTree = { fields: { subnets: tree74, routes: tree76, peers: tree19, allocated: tree80 } };
-const tree82: RuleTree = {
+const tree76: RuleTree = { items: tree35 };
+const tree77: RuleTree = { fields: { name: tree5, cidrs: tree38, gateways: tree76 } };
+const tree78: RuleTree = { items: tree77 };
+const tree79: RuleTree = { nullHint: true, fields: { subnets: tree78, addresses: tree76, peers: tree18 } };
+const tree80: RuleTree = { fields: { subnets: tree73, routes: tree75, peers: tree18, allocated: tree79 } };
+const tree81: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -805,7 +805,7 @@ const tree82: RuleTree = {
     },
   ],
 };
-const tree83: RuleTree = {
+const tree82: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -815,8 +815,8 @@ const tree83: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another IP for the other interface" }],
 };
-const tree84: RuleTree = { nullHint: true, fields: { podSelector: tree46 } };
-const tree85: RuleTree = {
+const tree83: RuleTree = { nullHint: true, fields: { podSelector: tree45 } };
+const tree84: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
@@ -824,9 +824,9 @@ const tree85: RuleTree = {
         'holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more',
     },
   ],
-  items: tree36,
+  items: tree35,
 };
-const tree86: RuleTree = {
+const tree85: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')",
@@ -842,8 +842,8 @@ const tree86: RuleTree = {
     },
   ],
 };
-const tree87: RuleTree = { nullHint: true, fields: { name: tree24 } };
-const tree88: RuleTree = {
+const tree86: RuleTree = { nullHint: true, fields: { name: tree23 } };
+const tree87: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHop) || !isIP(self.nextHop) || !isCIDR(self.destination) || ip(self.nextHop).family() == cidr(self.destination).ip().family()',
@@ -852,18 +852,18 @@ const tree88: RuleTree = {
         'is of another family than destination: write an IPv4 next hop for an IPv4 destination, or an IPv6 next hop for an IPv6 destination',
     },
   ],
-  fields: { destination: tree6, nextHop: tree36 },
+  fields: { destination: tree6, nextHop: tree35 },
 };
-const tree89: RuleTree = {
+const tree88: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
       message: 'has a destination twice: write each destination once',
     },
   ],
-  items: tree88,
+  items: tree87,
 };
-const tree90: RuleTree = {
+const tree89: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')",
@@ -872,8 +872,8 @@ const tree90: RuleTree = {
     },
   ],
 };
-const tree91: RuleTree = { nullHint: true, fields: { volume: tree5 } };
-const tree92: RuleTree = {
+const tree90: RuleTree = { nullHint: true, fields: { volume: tree5 } };
+const tree91: RuleTree = {
   rules: [
     {
       rule: 'has(self.resource) != has(self.vhostUser)',
@@ -881,33 +881,33 @@ const tree92: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { resource: tree90, vhostUser: tree91 },
+  fields: { resource: tree89, vhostUser: tree90 },
 };
-const tree93: RuleTree = { nullHint: true, fields: { routes: tree89, device: tree92 } };
-const tree94: RuleTree = {
+const tree92: RuleTree = { nullHint: true, fields: { routes: tree88, device: tree91 } };
+const tree93: RuleTree = {
   rules: [
     {
-      rule: '!has(self.virtual) || !(has(self.target) || has(self.floating) || has(self.mac))',
+      rule: '!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))',
       fieldPath: '.virtual',
       message: 'moves between the pods of its podSelector and has their MAC addresses: remove target, floating and mac',
     },
     {
-      rule: '!has(self.floating) || !has(self.mac)',
+      rule: '!(has(self.floating) && self.floating) || !has(self.mac)',
       fieldPath: '.mac',
       message: 'is not possible for a floating address, which has the MAC address of its Gateway: remove mac',
     },
     {
-      rule: "!has(self.floating) || self.reclaimPolicy == 'Retain'",
+      rule: "!(has(self.floating) && self.floating) || self.reclaimPolicy == 'Retain'",
       fieldPath: '.reclaimPolicy',
       message: 'must be Retain for a floating address, which stays when its pod is deleted: remove reclaimPolicy',
     },
     {
-      rule: '!has(self.qos) || has(self.floating)',
+      rule: '!has(self.qos) || (has(self.floating) && self.floating)',
       fieldPath: '.qos',
       message: 'is only for a floating address: remove it, and limit the pod with a QoSPolicy',
     },
     {
-      rule: "!has(self.target) || self.target.kind != 'IP' || (has(self.floating) && self.interface == 'eth0')",
+      rule: "!has(self.target) || self.target.kind != 'IP' || ((has(self.floating) && self.floating) && self.interface == 'eth0')",
       fieldPath: '.target',
       message: 'can be an IP only for a floating address: write floating: true, and leave interface out',
     },
@@ -939,25 +939,24 @@ const tree94: RuleTree = {
       message: "can't be added or removed: delete this IP, and create another one with the same addresses",
     },
     {
-      rule: 'has(self.floating) == has(oldSelf.floating) || !has(oldSelf.target)',
+      rule: '(has(self.floating) && self.floating) == (has(oldSelf.floating) && oldSelf.floating) || !has(oldSelf.target)',
       fieldPath: '.floating',
       message: "can't be changed while target is set: remove target first",
     },
   ],
   fields: {
-    subnet: tree82,
-    interface: tree83,
-    floating: tree9,
-    virtual: tree84,
-    addresses: tree85,
-    mac: tree86,
-    target: tree87,
-    node: tree24,
-    attachment: tree93,
-    qos: tree68,
+    subnet: tree81,
+    interface: tree82,
+    virtual: tree83,
+    addresses: tree84,
+    mac: tree85,
+    target: tree86,
+    node: tree23,
+    attachment: tree92,
+    qos: tree67,
   },
 };
-const tree95: RuleTree = {
+const tree94: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -968,7 +967,7 @@ const tree95: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway in the other Vpc" }],
 };
-const tree96: RuleTree = {
+const tree95: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -979,12 +978,12 @@ const tree96: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway on the other Subnet" }],
 };
-const tree97: RuleTree = {
+const tree96: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds an address twice: write each once' }],
-  items: tree36,
+  items: tree35,
 };
-const tree98: RuleTree = { fields: { subnet: tree96, addresses: tree97, nextHops: tree8 } };
-const tree99: RuleTree = {
+const tree97: RuleTree = { fields: { subnet: tree95, addresses: tree96, nextHops: tree8 } };
+const tree98: RuleTree = {
   rules: [
     {
       rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'",
@@ -998,9 +997,9 @@ const tree99: RuleTree = {
       message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two",
     },
   ],
-  fields: { vpc: tree95, external: tree98, placement: tree33, qos: tree68 },
+  fields: { vpc: tree94, external: tree97, placement: tree32, qos: tree67 },
 };
-const tree100: RuleTree = {
+const tree99: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
@@ -1009,14 +1008,14 @@ const tree100: RuleTree = {
     },
   ],
   fields: {
-    namespaceSelector: tree46,
-    podSelector: tree31,
-    destinations: tree12,
-    gateways: tree52,
-    snatAddresses: tree53,
+    namespaceSelector: tree45,
+    podSelector: tree30,
+    destinations: tree11,
+    gateways: tree51,
+    snatAddresses: tree52,
   },
 };
-const tree101: RuleTree = {
+const tree100: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1032,7 +1031,7 @@ const tree101: RuleTree = {
     },
   ],
 };
-const tree102: RuleTree = {
+const tree101: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -1063,17 +1062,17 @@ const tree102: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree46, interface: tree101, subnet: tree17, routes: tree89, services: tree52, device: tree92 },
+  fields: { podSelector: tree45, interface: tree100, subnet: tree16, routes: tree88, services: tree51, device: tree91 },
 };
-const tree103: RuleTree = {
+const tree102: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
   ],
   nullHint: true,
-  fields: { rate: tree49, burst: tree49 },
+  fields: { rate: tree48, burst: tree48 },
 };
-const tree104: RuleTree = {
+const tree103: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -1081,11 +1080,11 @@ const tree104: RuleTree = {
         'matches nothing: write cidrs, ports or both; limits for all traffic belong in spec.ingress and spec.egress',
     },
     {
-      rule: 'has(self.rate) || has(self.unlimited) || has(self.dscp)',
+      rule: 'has(self.rate) || (has(self.unlimited) && self.unlimited) || has(self.dscp)',
       message: 'has no effect: write rate, unlimited: true or dscp',
     },
     {
-      rule: '!has(self.rate) || !has(self.unlimited)',
+      rule: '!has(self.rate) || !(has(self.unlimited) && self.unlimited)',
       message: 'rate and unlimited exclude each other: remove one of them',
     },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
@@ -1094,27 +1093,27 @@ const tree104: RuleTree = {
       message: 'dscp belongs to direction: Egress only: only what a pod sends is marked',
     },
   ],
-  fields: { name: tree5, cidrs: tree12, ports: tree14, rate: tree49, burst: tree49, unlimited: tree9 },
+  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree48, burst: tree48 },
 };
-const tree105: RuleTree = {
+const tree104: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree104,
+  items: tree103,
 };
-const tree106: RuleTree = {
+const tree105: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree46, ingress: tree50, egress: tree103, rules: tree105 },
+  fields: { podSelector: tree45, ingress: tree49, egress: tree102, rules: tree104 },
 };
-const tree107: RuleTree = {
+const tree106: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1123,8 +1122,8 @@ const tree107: RuleTree = {
     },
   ],
 };
-const tree108: RuleTree = { items: tree107 };
-const tree109: RuleTree = {
+const tree107: RuleTree = { items: tree106 };
+const tree108: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -1134,10 +1133,10 @@ const tree109: RuleTree = {
       message: 'belongs to group: remove namespace, because a range is in no namespace',
     },
   ],
-  fields: { group: tree17, namespace: tree17, cidr: tree6 },
+  fields: { group: tree16, namespace: tree16, cidr: tree6 },
 };
-const tree110: RuleTree = { items: tree109 };
-const tree111: RuleTree = {
+const tree109: RuleTree = { items: tree108 };
+const tree110: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -1154,18 +1153,18 @@ const tree111: RuleTree = {
     },
   ],
 };
-const tree112: RuleTree = { items: tree111 };
-const tree113: RuleTree = { fields: { name: tree5, peers: tree110, ports: tree112 } };
-const tree114: RuleTree = {
+const tree111: RuleTree = { items: tree110 };
+const tree112: RuleTree = { fields: { name: tree5, peers: tree109, ports: tree111 } };
+const tree113: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree113,
+  items: tree112,
 };
-const tree115: RuleTree = {
+const tree114: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -1177,9 +1176,9 @@ const tree115: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree31, interfaces: tree108, ipSelector: tree31, ingress: tree114, egress: tree114 },
+  fields: { podSelector: tree30, interfaces: tree107, ipSelector: tree30, ingress: tree113, egress: tree113 },
 };
-const tree116: RuleTree = {
+const tree115: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -1187,9 +1186,9 @@ const tree116: RuleTree = {
     },
   ],
 };
-const tree117: RuleTree = { nullHint: true, fields: { name: tree116 } };
-const tree118: RuleTree = { nullHint: true, fields: { remote: tree36 } };
-const tree119: RuleTree = {
+const tree116: RuleTree = { nullHint: true, fields: { name: tree115 } };
+const tree117: RuleTree = { nullHint: true, fields: { remote: tree35 } };
+const tree118: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -1197,10 +1196,10 @@ const tree119: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree117, pod: tree87, gre: tree118, erspan: tree118 },
+  fields: { nodeInterface: tree116, pod: tree86, gre: tree117, erspan: tree117 },
 };
-const tree120: RuleTree = { fields: { podSelector: tree46, sink: tree119 } };
-const tree121: RuleTree = {
+const tree119: RuleTree = { fields: { podSelector: tree45, sink: tree118 } };
+const tree120: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1225,15 +1224,15 @@ const tree121: RuleTree = {
     },
   ],
   fields: {
-    subnet: tree17,
-    cidrs: tree12,
-    ranges: tree42,
-    serviceSelector: tree31,
-    namespaceSelector: tree31,
-    limits: tree48,
+    subnet: tree16,
+    cidrs: tree11,
+    ranges: tree41,
+    serviceSelector: tree30,
+    namespaceSelector: tree30,
+    limits: tree47,
   },
 };
-const tree122: RuleTree = {
+const tree121: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1242,17 +1241,20 @@ const tree122: RuleTree = {
     },
   ],
 };
-const tree123: RuleTree = {
+const tree122: RuleTree = {
   rules: [
     {
-      rule: 'has(self.interface) != has(self.routed)',
+      rule: 'has(self.interface) != (has(self.routed) && self.routed)',
       message: 'needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true',
     },
-    { rule: '!has(self.routed) || !has(self.shared)', message: 'is routed, so it has no NIC to share: remove shared' },
+    {
+      rule: '!(has(self.routed) && self.routed) || !(has(self.shared) && self.shared)',
+      message: 'is routed, so it has no NIC to share: remove shared',
+    },
   ],
-  fields: { nodeSelector: tree31, interface: tree122, routed: tree9, shared: tree9 },
+  fields: { nodeSelector: tree30, interface: tree121 },
 };
-const tree124: RuleTree = {
+const tree123: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1260,29 +1262,29 @@ const tree124: RuleTree = {
         'has entries after one that selects every node, which are never used: write that one last, or give it a nodeSelector',
     },
     {
-      rule: 'self.all(u, has(u.routed)) || self.all(u, !has(u.routed))',
+      rule: 'self.all(u, (has(u.routed) && u.routed)) || self.all(u, !(has(u.routed) && u.routed))',
       message: 'mix NICs with routed: write routed: true in all entries or in none',
     },
   ],
   changes: [
     {
-      rule: 'self.exists(u, has(u.routed)) == oldSelf.exists(u, has(u.routed))',
+      rule: 'self.exists(u, (has(u.routed) && u.routed)) == oldSelf.exists(u, (has(u.routed) && u.routed))',
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree123,
+  items: tree122,
 };
-const tree125: RuleTree = {
+const tree124: RuleTree = {
   rules: [
     {
-      rule: '!has(self.staticRoutes) || self.uplinks.all(u, has(u.routed))',
+      rule: '!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))',
       fieldPath: '.staticRoutes',
       message: 'needs routed uplinks: remove it, because routers reach a physical network by themselves',
     },
   ],
-  fields: { staticRoutes: tree9, uplinks: tree124 },
+  fields: { uplinks: tree123 },
 };
-const tree126: RuleTree = {
+const tree125: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1290,7 +1292,7 @@ const tree126: RuleTree = {
     },
   ],
 };
-const tree127: RuleTree = {
+const tree126: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1312,18 +1314,18 @@ const tree127: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree122, asn: tree126 },
+  fields: { address: tree7, interface: tree121, asn: tree125 },
 };
-const tree128: RuleTree = {
+const tree127: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree127,
+  items: tree126,
 };
-const tree129: RuleTree = {
+const tree128: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1332,7 +1334,7 @@ const tree129: RuleTree = {
     },
   ],
 };
-const tree130: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1341,44 +1343,44 @@ const tree130: RuleTree = {
     },
   ],
 };
-const tree131: RuleTree = { items: tree130 };
-const tree132: RuleTree = {
+const tree130: RuleTree = { items: tree129 };
+const tree131: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
       message: 'must name one thing: write exactly one of loadBalancerIPPool, subnet and cidr',
     },
     {
-      rule: '!has(self.hostRoutes) || has(self.subnet)',
+      rule: '!(has(self.hostRoutes) && self.hostRoutes) || has(self.subnet)',
       fieldPath: '.hostRoutes',
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree17, subnet: tree17, cidr: tree6, hostRoutes: tree9, communities: tree131 },
+  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree130 },
 };
-const tree133: RuleTree = {
+const tree132: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree132,
+  items: tree131,
 };
-const tree134: RuleTree = {
+const tree133: RuleTree = {
   fields: {
-    nodeSelector: tree31,
-    localASN: tree126,
-    routers: tree128,
-    passwordKey: tree129,
-    announce: tree133,
-    learnExactly: tree12,
-    learn: tree12,
+    nodeSelector: tree30,
+    localASN: tree125,
+    routers: tree127,
+    passwordKey: tree128,
+    announce: tree132,
+    learnExactly: tree11,
+    learn: tree11,
   },
 };
-const tree135: RuleTree = { fields: { address: tree36 } };
-const tree136: RuleTree = { items: tree135 };
-const tree137: RuleTree = {
+const tree134: RuleTree = { fields: { address: tree35 } };
+const tree135: RuleTree = { items: tree134 };
+const tree136: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1400,11 +1402,11 @@ const tree137: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree136, nodeSelector: tree31, vpcs: tree52 },
+  fields: { collectors: tree135, nodeSelector: tree30, vpcs: tree51 },
 };
-const tree138: RuleTree = { nullHint: true, fields: { address: tree36, externalAddress: tree36 } };
-const tree139: RuleTree = { fields: { name: tree17, interface: tree122, shared: tree9 } };
-const tree140: RuleTree = {
+const tree137: RuleTree = { nullHint: true, fields: { address: tree35, externalAddress: tree35 } };
+const tree138: RuleTree = { fields: { name: tree16, interface: tree121 } };
+const tree139: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1415,10 +1417,10 @@ const tree140: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree139,
+  items: tree138,
 };
-const tree141: RuleTree = { nullHint: true, fields: { localASN: tree126 } };
-const tree142: RuleTree = {
+const tree140: RuleTree = { nullHint: true, fields: { localASN: tree125 } };
+const tree141: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
@@ -1426,7 +1428,7 @@ const tree142: RuleTree = {
     },
   ],
 };
-const tree143: RuleTree = {
+const tree142: RuleTree = {
   rules: [
     {
       rule: 'has(self.pciAddress) != has(self.interface)',
@@ -1438,10 +1440,10 @@ const tree143: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pciAddress: tree142, interface: tree122 },
+  fields: { pciAddress: tree141, interface: tree121 },
 };
-const tree144: RuleTree = { nullHint: true, fields: { nic: tree143 } };
-const tree145: RuleTree = {
+const tree143: RuleTree = { nullHint: true, fields: { nic: tree142 } };
+const tree144: RuleTree = {
   rules: [
     {
       rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
@@ -1456,10 +1458,10 @@ const tree145: RuleTree = {
       message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
     },
   ],
-  fields: { tunnel: tree138, providerNetworks: tree140, bgp: tree141, dpdk: tree144 },
+  fields: { tunnel: tree137, providerNetworks: tree139, bgp: tree140, dpdk: tree143 },
 };
-const tree146: RuleTree = { fields: { names: tree48, expired: tree48 } };
-const tree147: RuleTree = {
+const tree145: RuleTree = { fields: { names: tree47, expired: tree47 } };
+const tree146: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1472,9 +1474,9 @@ const tree147: RuleTree = {
       message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
     },
   ],
-  fields: { name: tree5, address: tree36, mac: tree86, cidrs: tree12 },
+  fields: { name: tree5, address: tree35, mac: tree85, cidrs: tree11 },
 };
-const tree148: RuleTree = {
+const tree147: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1485,9 +1487,9 @@ const tree148: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree147,
+  items: tree146,
 };
-const tree149: RuleTree = {
+const tree148: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1514,9 +1516,9 @@ const tree149: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree17, endpoints: tree148 },
+  fields: { subnet: tree16, endpoints: tree147 },
 };
-const tree150: RuleTree = {
+const tree149: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1533,10 +1535,10 @@ const tree150: RuleTree = {
     },
   ],
 };
-const tree151: RuleTree = { items: tree1 };
-const tree152: RuleTree = { fields: { service: tree18 } };
-const tree153: RuleTree = { fields: { collectors: tree12, namespaceSelector: tree31 } };
-const tree154: RuleTree = {
+const tree150: RuleTree = { items: tree1 };
+const tree151: RuleTree = { fields: { service: tree17 } };
+const tree152: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree30 } };
+const tree153: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1551,9 +1553,9 @@ const tree154: RuleTree = {
     },
   ],
 };
-const tree155: RuleTree = { items: tree154 };
-const tree156: RuleTree = { nullHint: true, fields: { northbound: tree155, southbound: tree155, tlsSecret: tree24 } };
-const tree157: RuleTree = {
+const tree154: RuleTree = { items: tree153 };
+const tree155: RuleTree = { nullHint: true, fields: { northbound: tree154, southbound: tree154, tlsSecret: tree23 } };
+const tree156: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1584,19 +1586,19 @@ const tree157: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree149,
-    clusterName: tree150,
+    hybridOverlay: tree148,
+    clusterName: tree149,
     podCidrs: tree2,
     joinCidrs: tree2,
-    nodeLocalCidrs: tree12,
-    serviceCidrs: tree151,
-    clusterServices: tree19,
-    dns: tree152,
-    mirroring: tree153,
-    database: tree156,
+    nodeLocalCidrs: tree11,
+    serviceCidrs: tree150,
+    clusterServices: tree18,
+    dns: tree151,
+    mirroring: tree152,
+    database: tree155,
   },
 };
-const tree158: RuleTree = {
+const tree157: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1605,15 +1607,20 @@ const tree158: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pod: tree24, namespace: tree17, from: tree36, to: tree36 },
+  fields: { pod: tree23, namespace: tree16, from: tree35, to: tree35 },
 };
-const tree159: RuleTree = {
-  rules: [{ rule: 'has(self.sinceSeconds) || has(self.follow)', message: 'write follow: true, sinceSeconds, or both' }],
+const tree158: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
+      message: 'write follow: true, sinceSeconds, or both',
+    },
+  ],
   nullHint: true,
-  fields: { follow: tree9, namespace: tree17, pod: tree24, vpc: tree17 },
+  fields: { namespace: tree16, pod: tree23, vpc: tree16 },
 };
-const tree160: RuleTree = { nullHint: true, fields: { namespace: tree17, name: tree24 } };
-const tree161: RuleTree = {
+const tree159: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree23 } };
+const tree160: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1621,7 +1628,7 @@ const tree161: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree158, flows: tree159, object: tree160 },
+  fields: { packet: tree157, flows: tree158, object: tree159 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1642,7 +1649,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "can't be changed or removed once it is accepted, because nodes have addresses in it: create another Vpc",
       },
     ],
-    fields: { spec: tree20 },
+    fields: { spec: tree19 },
   },
   VpcPeering: {
     rules: [
@@ -1652,7 +1659,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: choose a short name of letters, digits and dashes, for example red-green',
       },
     ],
-    fields: { spec: tree22 },
+    fields: { spec: tree21 },
   },
   RemoteCluster: {
     rules: [
@@ -1662,7 +1669,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: write the clusterName of the other cluster, for example west',
       },
     ],
-    fields: { spec: tree34 },
+    fields: { spec: tree33 },
   },
   Subnet: {
     rules: [
@@ -1696,7 +1703,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: "can't be changed, because pods have them as their default routes: create another Subnet",
       },
     ],
-    fields: { spec: tree62 },
+    fields: { spec: tree61 },
   },
   VpcClass: {
     rules: [
@@ -1706,7 +1713,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters, so no label could name this class: choose a short name, for example standard',
       },
     ],
-    fields: { spec: tree70 },
+    fields: { spec: tree69 },
   },
   VpcClaim: {
     rules: [
@@ -1716,9 +1723,9 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main",
       },
     ],
-    fields: { spec: tree81 },
+    fields: { spec: tree80 },
   },
-  IP: { fields: { spec: tree94 } },
+  IP: { fields: { spec: tree93 } },
   Gateway: {
     rules: [
       {
@@ -1727,11 +1734,11 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this Gateway: choose a short name of letters, digits and dashes, for example edge',
       },
     ],
-    fields: { spec: tree99 },
+    fields: { spec: tree98 },
   },
-  Egress: { fields: { spec: tree100 } },
-  NetworkAttachment: { fields: { spec: tree102 } },
-  QoSPolicy: { fields: { spec: tree106 } },
+  Egress: { fields: { spec: tree99 } },
+  NetworkAttachment: { fields: { spec: tree101 } },
+  QoSPolicy: { fields: { spec: tree105 } },
   SecurityGroup: {
     rules: [
       {
@@ -1740,10 +1747,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree115 },
+    fields: { spec: tree114 },
   },
-  MirrorSession: { fields: { spec: tree120 } },
-  LoadBalancerIPPool: { fields: { spec: tree121 } },
+  MirrorSession: { fields: { spec: tree119 } },
+  LoadBalancerIPPool: { fields: { spec: tree120 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1752,12 +1759,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree125 },
+    fields: { spec: tree124 },
   },
-  BGPPeer: { fields: { spec: tree134 } },
-  FlowExport: { fields: { spec: tree137 } },
-  NodeNetwork: { fields: { spec: tree145 } },
-  NodeNames: { fields: { spec: tree146 } },
+  BGPPeer: { fields: { spec: tree133 } },
+  FlowExport: { fields: { spec: tree136 } },
+  NodeNetwork: { fields: { spec: tree144 } },
+  NodeNames: { fields: { spec: tree145 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1767,7 +1774,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree157 },
+    fields: { spec: tree156 },
   },
-  Inspection: { fields: { spec: tree161 } },
+  Inspection: { fields: { spec: tree160 } },
 };

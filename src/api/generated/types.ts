@@ -68,11 +68,11 @@ export interface VpcStaticRoute {
   /**
    * Drops the packets.
    */
-  readonly blackhole?: true;
+  readonly blackhole?: boolean;
   /**
    * Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
    */
-  readonly forwarding?: true;
+  readonly forwarding?: boolean;
 }
 
 /**
@@ -664,7 +664,7 @@ export interface SubnetSpec {
   /**
    * Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
    */
-  readonly default?: true;
+  readonly default?: boolean;
   /**
    * Serves pods of the namespaces with these labels; absent means none, {} means all.
    */
@@ -1568,7 +1568,7 @@ export interface IPSpec {
   /**
    * Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions.
    */
-  readonly floating?: true;
+  readonly floating?: boolean;
   /**
    * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
    */
@@ -2168,7 +2168,7 @@ export interface QoSPolicyRule {
   /**
    * No limit except the Subnet's.
    */
-  readonly unlimited?: true;
+  readonly unlimited?: boolean;
   /**
    * The DSCP value that packets get; Egress only.
    */
@@ -2550,7 +2550,7 @@ export interface ProviderNetworkSpec {
   /**
    * Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
    */
-  readonly staticRoutes?: true;
+  readonly staticRoutes?: boolean;
   /**
    * The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected.
    */
@@ -2576,11 +2576,11 @@ export interface ProviderNetworkUplink {
   /**
    * Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
    */
-  readonly routed?: true;
+  readonly routed?: boolean;
   /**
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
-  readonly shared?: true;
+  readonly shared?: boolean;
 }
 
 /**
@@ -2724,7 +2724,7 @@ export interface BGPAnnouncement {
   /**
    * Each node also announces the addresses of its own pods in the Subnet.
    */
-  readonly hostRoutes?: true;
+  readonly hostRoutes?: boolean;
   /**
    * The communities of these routes.
    */
@@ -2972,7 +2972,7 @@ export interface NodeNetworkUplink {
   /**
    * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
    */
-  readonly shared?: true;
+  readonly shared?: boolean;
 }
 
 /**
@@ -4076,7 +4076,7 @@ export interface InspectionFlows {
   /**
    * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
    */
-  readonly follow?: true;
+  readonly follow?: boolean;
   /**
    * How far back in the history the answer begins, in seconds.
    */
