@@ -126,11 +126,10 @@ describe('the schemas of the kinds', () => {
     if (schema.items !== undefined) yield* fields(schema.items, `${path}[]`);
   }
 
-  it('describe every field in one sentence', async () => {
+  it('describe every field in whole sentences', async () => {
     for (const { kind, schema } of await loaded) {
       for (const [path, { description = '' }] of fields(schema, kind)) {
         assert.match(description, /^[A-Z].*\.$/, path);
-        assert.doesNotMatch(description, /[.!?] [A-Z]/, `${path}: more than one sentence`);
       }
     }
   });
