@@ -88,7 +88,7 @@ export const isFixedAddress = (ip: IPFacts): boolean =>
   (ip.spec.target?.kind === 'Pod' || ip.spec.target?.kind === 'VirtualMachine');
 
 /** The other IPs of its namespace that have the target or an address of an IP. */
-export function rivalsInNamespace(world: World<Inputs>, ip: IPFacts): readonly IPFacts[] {
+function rivalsInNamespace(world: World<Inputs>, ip: IPFacts): readonly IPFacts[] {
   const keys = [
     ...world.list(ipsByTarget, targetOf(ip)),
     ...claimedAddresses(ip).flatMap((address) => world.list(ipsByAddress, ip.spec.subnet, address)),

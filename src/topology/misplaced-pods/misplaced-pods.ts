@@ -2,7 +2,7 @@
 
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { attachmentsOfNamespace, targetOf } from '../../model/indexes.ts';
+import { attachmentsOfNamespace, ipsByTarget, targetOf } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import {
@@ -13,13 +13,13 @@ import {
   lateSubnet,
   placedAt,
   properSubnet,
-  rivalsInNamespace,
 } from '../addressing/creation-order.ts';
 import { holdsPod, podKeyOf } from '../addressing/ip.ts';
 import { ipFinding, isSound } from '../addressing/ip-findings.ts';
 import { subnetRefusal } from '../addressing/ip-references.ts';
 import { podsInSubnets } from '../addressing/shares.ts';
 import { selectedNamespaces, servingNamespace } from '../addressing/subnet-selection.ts';
+import { establishedHolder } from '../addressing/winner.ts';
 import { missedAttachments } from '../attachments/attachments.ts';
 
 type Pod = Inputs['Pod'];
@@ -90,11 +90,13 @@ export function podsInTheWayOf(world: World<Inputs>, key: string): readonly Misp
   const finding = ipFinding(world, key);
   const isTaken = finding?.reason === 'AddressTaken';
   if (!isTaken && !isSound(world, key)) return [];
-  return rivalsInNamespace(world, fixed).flatMap((rival) => {
-    const hasTheAddress =
-      rival.spec.subnet === fixed.spec.subnet && rival.spec.addresses?.includes(finding?.value ?? '');
-    const isInTheWay = isTaken ? hasTheAddress : targetOf(rival) === targetOf(fixed);
-    if (!isInTheWay || !isChosenByController(rival) || !holdsPod(world, rival)) return [];
+  const rivals = isTaken
+    ? [world.derive(establishedHolder, 'address', fixed.spec.subnet, finding.value ?? '') ?? []].flat()
+    : world.list(ipsByTarget, targetOf(fixed));
+  return rivals.flatMap((rivalKey) => {
+    const rival = world.get('IP', rivalKey)!;
+    if (rival.meta.namespace !== fixed.meta.namespace || !isChosenByController(rival) || !holdsPod(world, rival))
+      return [];
     const pod = world.get('Pod', podKeyOf(rival))!;
     const arrivals = [fixed.meta.created, ...(isTaken ? [] : world.derive(arrivalsOfSubnet, fixed.spec.subnet))];
     if (!isJustBefore(world, placedAt(pod, rival), arrivals)) return [];
