@@ -29,7 +29,7 @@ export type AgentOptions = {
   readonly datapath: Datapath | undefined;
   /** How the agent probes other nodes through the overlay; absent: not at all. */
   readonly probes?: { readonly intervalMs: number } | undefined;
-  /** Whether it adds the flows that resume connections which a policy allows again. That needs a running ovs-vswitchd. */
+  /** Whether it resumes connections that a policy allows again, and those of migrated machines. That needs a running ovs-vswitchd. */
   readonly resumesConnections?: boolean;
   /** The agent's version. */
   readonly version: string;

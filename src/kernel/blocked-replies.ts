@@ -3,10 +3,12 @@
  * server's packets until it has allowed one of the client. A client that only listens sends none. The agent's flows drop these packets too, but show
  * them to the agent. It sends a keepalive in the place of each, and the policies judge the client's answer. Only OVN ever clears the mark.
  */
+
+import { addFlow, halves, resubmit, sendToAgent, setField, subscriptionOf } from './agent-flows.ts';
 import { basic, entriesOf, field, flowsRequest, multiparts, paddedMatch, word } from './flow-statistics.ts';
 import { keepaliveFor } from './keepalive.ts';
-import { message, messageTypes, NICIRA, packetOut } from './openflow.ts';
-import { eachField, extended, readPacketIn, subscription } from './packet-ins.ts';
+import { message, messageTypes, packetOut } from './openflow.ts';
+import { eachField, extended, readPacketIn } from './packet-ins.ts';
 
 /** The priority at which ovn-northd(8) drops these replies, in the first table of ACLs of each pipeline. */
 const OVN_PRIORITY = 65_532;
@@ -33,8 +35,6 @@ const blockedReply = [field(extended(105), word(0x2a), word(0x2a)), field(extend
 
 /** The logical switch, and the registers with OVN's flags, zones and ports (ovn-architecture(7)). */
 const placeFields: ReadonlySet<number> = new Set([basic(2), ...[10, 11, 12, 13, 14, 15].map(extended)]);
-
-const halves = (high: number, low: number): Buffer => word(high * 0x1_0000 + low);
 
 /** Asks for the flows that drop blocked replies: OVN's, whose tables differ between its versions, and the agent's. */
 export const blockingFlowsRequest = (): Buffer => flowsRequest(ALL_TABLES, ...blockedReply);
@@ -65,29 +65,15 @@ function newMeter(): readonly Buffer[] {
   ].map((parts) => message(messageTypes.meterMod, Buffer.concat(parts)));
 }
 
-/** OFPT_FLOW_MOD (7.3.4.1) with OFPFC_ADD. */
 function showingFlow(table: number, etherType: string): Buffer {
-  const head = Buffer.alloc(40).fill(0xff, 24, 36); // no buffered packet, any port, any group
-  head.writeBigUInt64BE(COOKIE, 0);
-  head.writeUInt8(table, 16);
-  head.writeUInt16BE(LIFE_SECONDS, 20);
-  head.writeUInt16BE(OVN_PRIORITY + 1, 22);
+  const flow = { cookie: COOKIE, table, priority: OVN_PRIORITY + 1, seconds: LIFE_SECONDS };
   const tcp = [field(basic(5), Buffer.from(etherType, 'hex')), field(basic(10), Buffer.of(6))];
-  const toAgent = niciraAction(halves(20, SHOWN_BYTES), halves(CONTROLLER_ID, 1 << 8)); // NXAST_CONTROLLER, OFPR_ACTION
   const meter = [halves(6, 8), word(replyMeter.id)]; // OFPIT_METER
-  const apply = [halves(4, 8 + toAgent.length), word(0), toAgent]; // OFPIT_APPLY_ACTIONS
-  return message(messageTypes.flowMod, Buffer.concat([head, paddedMatch(...tcp, ...blockedReply), ...meter, ...apply]));
+  return addFlow(flow, paddedMatch(...tcp, ...blockedReply), ...meter, sendToAgent(CONTROLLER_ID, SHOWN_BYTES));
 }
 
-const niciraAction = (first: Buffer, second: Buffer): Buffer =>
-  Buffer.concat([halves(0xffff, 16), word(NICIRA), first, second]);
-
-/** Asks for the packets of the agent's flows, and for no others (NXT_SET_CONTROLLER_ID). */
-export const replySubscription = (): Buffer =>
-  Buffer.concat([
-    message(messageTypes.experimenter, Buffer.concat([NICIRA, 20, 0, CONTROLLER_ID].map(word))),
-    subscription(),
-  ]);
+/** Asks for the packets of the agent's flows, and for no others. */
+export const replySubscription = (): Buffer => subscriptionOf(CONTROLLER_ID);
 
 /**
  * The message that sends a keepalive on from the table after the one that dropped a reply; `undefined` if the text shows no such reply.
@@ -99,9 +85,8 @@ export function keepaliveOut(text: Buffer): Buffer | undefined {
   if (!keepalive || shown.table === undefined) return undefined;
   const actions: Buffer[] = [];
   eachField(shown.metadata, (name, value) => {
-    // OFPAT_SET_FIELD, padded.
-    if (placeFields.has(name)) actions.push(Buffer.concat([halves(25, 16), field(name, value)], 16));
+    if (placeFields.has(name)) actions.push(setField(name, value));
   });
-  actions.push(niciraAction(halves(14, 0xfff8), Buffer.of(shown.table + 1, 0, 0, 0))); // NXAST_RESUBMIT_TABLE, OFPP_IN_PORT
+  actions.push(resubmit(shown.table + 1));
   return packetOut(keepalive, Buffer.concat(actions));
 }

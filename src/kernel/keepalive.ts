@@ -14,17 +14,24 @@ const flags = { reset: 0x04, ack: 0x10 } as const;
 export function keepaliveFor(frame: Buffer): Buffer | undefined {
   const packet = readIPFrame(frame);
   if (packet?.protocol !== TCP || packet.rest.length < HEADER) return undefined;
-  const { link, from, to, rest } = packet;
+  const { rest } = packet;
   if ((rest.readUInt8(13) & (flags.reset | flags.ack)) !== flags.ack) return undefined;
   const segment = Buffer.alloc(HEADER);
   rest.copy(segment, 0, 0, 16);
   segment.writeUInt32BE((rest.readUInt32BE(4) - 1) >>> 0, 4);
+  return acknowledgementFrame(packet, segment);
+}
+
+/** A frame with a TCP acknowledgement. @param header its first 16 bytes count: ports, numbers and window */
+export function acknowledgementFrame(packet: Pick<IPFrame, 'link' | 'from' | 'to'>, header: Buffer): Buffer {
+  const { link, from, to } = packet;
+  const segment = Buffer.concat([header.subarray(0, 16)], HEADER);
   segment.set([(HEADER / 4) << 4, flags.ack], 12);
   segment.writeUInt16BE(checksumOf(Buffer.concat([from, to, Buffer.of(0, TCP, 0, HEADER), segment])), 16);
   return Buffer.concat([link, ipHeader(packet), segment]);
 }
 
-function ipHeader({ from, to }: IPFrame): Buffer {
+function ipHeader({ from, to }: Pick<IPFrame, 'from' | 'to'>): Buffer {
   if (from.length === 16) return Buffer.concat([Buffer.of(0x60, 0, 0, 0, 0, HEADER, TCP, HOPS), from, to]);
   const header = Buffer.concat([Buffer.of(0x45, 0, 0, 20 + HEADER, 0, 0, 0x40, 0, HOPS, TCP, 0, 0), from, to]);
   header.writeUInt16BE(checksumOf(header), 10);

@@ -1,3 +1,5 @@
+import { readEntries } from '../../src/kernel/conntrack/entries.ts';
+import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type KubeletStandIn, startKubeletStandIn } from '../support/bed/kubelet-stand-in.ts';
 import { reportArrival, startLauncher } from '../support/bed/launcher-pods.ts';
@@ -5,11 +7,12 @@ import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { assertBlocked, tcp } from '../support/packets/blocked.ts';
 import { Conversation, serveEcho } from '../support/packets/conversation.ts';
+import { connectIdle, serveIdle, wakeClients } from '../support/packets/idle-connections.ts';
 import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 import { VirtualMachine } from '../support/packets/virtual-machine.ts';
 
 const mac = '0a:00:00:00:00:51';
-const ports = { probed: 8080, open: 8081, echo: 7007 };
+const ports = { probed: 8080, open: 8081, echo: 7007, idle: 7009 };
 
 describe('a live migration', function () {
   this.timeout(240_000);
@@ -66,6 +69,34 @@ describe('a live migration', function () {
         return (await shown(`service/${name}`, '.spec.clusterIPs[*]')).split(' ');
       }
 
+      /** Busy connections to a Service with two endpoints, and idle ones to a Service and to a pod, whose replies the policy would not admit. */
+      async function connectFromGuest(): Promise<void> {
+        const { manifest } = cluster.bed;
+        const other = await cluster.runPod('other', { namespace, node: 'n2' });
+        for (const { netns } of [client, other]) await serveEcho(manifest, netns, ports.echo);
+        await serveIdle(manifest, client.netns, ports.idle);
+        await serveTcp(manifest, client.netns, ports.open, 'guest');
+        const busy = await serviceTo('busy', ports.echo, [client, other]);
+        const idle = await serviceTo('idle', ports.idle, [client]);
+        // Once the newest Service answers, the node knows the others too.
+        await answers(guest.from, await serviceTo('newest', ports.open, [client]), ports.open);
+        for (const address of [...busy, ...busy])
+          talks.push(await Conversation.start(`guest to ${address}`, guest.netns, address, ports.echo));
+        await connectIdle(manifest, guest.netns, ports.idle, [...idle, ...client.addresses]);
+      }
+
+      /** A real migration copies the guest's memory in this time. */
+      async function untilCopied(name: string): Promise<void> {
+        const node = cluster.bed.node(name);
+        const key = `external_ids:ct-zone-${namespace}.db`;
+        await eventually(`${name} has the guest's connections`, 20, async () => {
+          const zone = JSON.parse(await node.vsctl('get', 'Bridge', 'br-int', key));
+          const entries = readEntries(await node.appctl('ovs-vswitchd', 'dpctl/dump-conntrack', '-m', `zone=${zone}`));
+          const lasting = entries.filter(({ server }) => [ports.echo, ports.idle].includes(server.port));
+          return lasting.filter(({ state }) => state === 'established').length === talks.length + 4;
+        });
+      }
+
       before(async () => {
         const { manifest } = cluster.bed;
         await cluster.namespaces(namespace);
@@ -92,6 +123,7 @@ describe('a live migration', function () {
         await serveEcho(manifest, guest.netns, ports.echo);
         for (const address of addresses)
           talks.push(await Conversation.start(`to ${address}`, client.netns, address, ports.echo));
+        await connectFromGuest();
         target = await launch('db-2', 'n2', 'n1');
       });
       after(async () => {
@@ -112,7 +144,9 @@ describe('a live migration', function () {
       });
 
       it('opens the new port without an announcement, while the old pod stays', async () => {
+        await untilCopied('n2');
         await guest.moveSilently(target.netns);
+        for (const talk of talks) await talk.goesOn();
         await reportArrival(cluster, target);
         await isOnlyIn('db-2');
         for (const talk of talks) await talk.goesOn();
@@ -122,6 +156,7 @@ describe('a live migration', function () {
       it('moves back, although the target of the first migration stays', async () => {
         await cluster.deletePod('db-1', namespace);
         const third = await launch('db-3', 'n1', 'n2');
+        await untilCopied('n1');
         await guest.move(third.netns);
         await reportArrival(cluster, third);
         await isOnlyIn('db-3');
@@ -131,6 +166,10 @@ describe('a live migration', function () {
           30,
           async () => (await shown(`vpcs.subnetes.io/${vpcName}`, '.status.serviceLink')) === '',
         );
+      });
+
+      it('has kept idle connections on which the server speaks first', async () => {
+        assert.equal(await wakeClients(client.netns, ports.idle), 4);
       });
     });
 });

@@ -10,7 +10,9 @@ import { encryption } from './encryption.ts';
 import { successors, switchPulse } from './fitness.ts';
 import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
+import { guestArrivals } from './guest-arrivals.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
+import { migratingConnections } from './migrating-connections.ts';
 import { neighbourTables } from './neighbour-tables.ts';
 import { outsideBytes } from './outside-bytes.ts';
 import { pods } from './pods.ts';
@@ -47,6 +49,8 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   flowReports,
   dropCounts,
   blockedReplies,
+  migratingConnections,
+  guestArrivals,
   outsideBytes,
   neighbourTables,
   pods,

@@ -31,6 +31,7 @@ export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   /** Of a virtual machine: the pod that runs it, and the one that it is moving to. */
   readonly pod?: string;
   readonly movingTo?: string;
+  readonly movingToNode?: string;
   /** The Gateway that translates it, if it is a floating address, and the pod's addresses to which it does. */
   readonly gateway?: string;
   readonly translatedTo?: readonly string[];
@@ -70,7 +71,7 @@ export function ipFacts(ip: IP): IPFacts {
     ...(ownerless ? { ownerless } : {}),
     ...(metadata.annotations?.[overflowAnnotation] === undefined ? {} : { overflowed: true as const }),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),
-    ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod }),
+    ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod, movingToNode: status.migration.node }),
     ...(hasOwnLabels(metadata.labels) ? { labels: metadata.labels } : {}),
     ...(status?.gateway === undefined ? {} : { gateway: status.gateway }),
     ...(status?.translatedTo === undefined ? {} : { translatedTo: status.translatedTo }),

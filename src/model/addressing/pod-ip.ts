@@ -29,5 +29,5 @@ export function ipMigratingTo(
 }
 
 /** Whether an IP is in use on a node: it is bound there, or its virtual machine migrates there. */
-export const isOnNode = (world: World<Inputs>, { meta, bound, movingTo }: Inputs['IP'], node: string): boolean =>
-  bound?.node === node || (movingTo !== undefined && world.get('Pod', `${meta.namespace}/${movingTo}`)?.node === node);
+export const isOnNode = ({ bound, movingToNode }: Inputs['IP'], node: string): boolean =>
+  bound?.node === node || movingToNode === node;

@@ -22,7 +22,7 @@ export const physicalPodsFor: Derivation<Inputs, readonly string[], [node: strin
     const own = subnets
       .flatMap((name) => world.list(ipsOfSubnet, name))
       .flatMap((key) => world.get('IP', key) ?? [])
-      .filter((ip) => isOnNode(world, ip, node))
+      .filter((ip) => isOnNode(ip, node))
       .flatMap(claimedAddresses);
     const ranges = subnets.flatMap((name) =>
       world.get('Subnet', name)!.spec.cidrs.flatMap((cidr) => parseCidr(cidr) ?? []),

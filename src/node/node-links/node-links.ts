@@ -107,7 +107,7 @@ const vpcsOfPods: Derivation<AgentInputs, readonly string[]> = {
   compute(world, node) {
     const subnets = world.all('IP').flatMap((key) => {
       const ip = world.get('IP', key);
-      return ip && isOnNode(world, ip, node) ? [ip.spec.subnet] : [];
+      return ip && isOnNode(ip, node) ? [ip.spec.subnet] : [];
     });
     return [...new Set([...new Set(subnets)].flatMap((name) => world.get('Subnet', name)?.spec.vpc ?? []))].sort(
       compare,

@@ -1,0 +1,87 @@
+/** TCP entries of Open vSwitch's connection tracking, as `dpctl/dump-conntrack -m` prints them for both datapaths. */
+import { type Address, parseAddress } from '../../net/address.ts';
+
+export interface SocketAddress {
+  readonly address: Address;
+  readonly port: number;
+}
+
+/** A connection without SNAT. */
+export interface TrackedConnection {
+  readonly client: SocketAddress;
+  /** What the client connected to, such as a ClusterIP. */
+  readonly destination: SocketAddress;
+  /** What answers: the destination, or the endpoint that a load balancer chose. */
+  readonly server: SocketAddress;
+  /** OVN keeps its verdicts here. */
+  readonly mark: number;
+  readonly labels: bigint;
+}
+
+export interface ConntrackEntry extends TrackedConnection {
+  /** `unanswered`: the node has not seen both directions established. */
+  readonly state: 'unanswered' | 'established' | 'closing';
+}
+
+const tuple = String.raw`\(src=([\da-f.:]+),dst=([\da-f.:]+),sport=(\d{1,5}),dport=(\d{1,5})\)`;
+const tuples = new RegExp(`^tcp,orig=${tuple},reply=${tuple}`);
+
+/** The entries of a listing. Other protocols, entries with SNAT and lines that make no sense are left out. */
+export const readEntries = (listing: string): readonly ConntrackEntry[] =>
+  listing.split('\n').flatMap((line) => readEntry(line) ?? []);
+
+function readEntry(line: string): ConntrackEntry | undefined {
+  const words = tuples.exec(line) ?? [];
+  // Each port stands two places after its address.
+  const [client, destination, server, answered] = [1, 2, 5, 6].map((at) => socketAddress(words[at], words[at + 2]));
+  if (!client || !destination || !server || !answered || textOf(answered) !== textOf(client)) return undefined;
+  if ([destination, server].some(({ address }) => address.family !== client.address.family)) return undefined;
+  const mark = Number(/,mark=(\d+)/.exec(line)?.[1] ?? 0) >>> 0;
+  const labels = BigInt(/,labels=(0x[\da-f]{1,32})/.exec(line)?.[1] ?? 0);
+  return { client, destination, server, mark, labels, state: stateOf(line) };
+}
+
+function socketAddress(text = '', port = ''): SocketAddress | undefined {
+  const address = parseAddress(text);
+  return address && Number(port) <= 0xffff ? { address, port: Number(port) } : undefined;
+}
+
+function stateOf(line: string): ConntrackEntry['state'] {
+  if (/WAIT|CLOSING|LAST_ACK/.test(line)) return 'closing';
+  // The kernel calls a connection established after a single acknowledgement. The userspace datapath sets no status.
+  const lacksReply = line.includes('CONFIRMED') && !line.includes('SEEN_REPLY');
+  return line.includes('state_orig=ESTABLISHED,state_reply=ESTABLISHED') && !lacksReply ? 'established' : 'unanswered';
+}
+
+const textOf = ({ address, port }: SocketAddress): string => `${address.family} ${address.value} ${port}`;
+
+/** The two directions of a connection. No two entries of a zone can share one. */
+export const directionsOf = ({ client, destination, server }: TrackedConnection): readonly [string, string] => [
+  `${textOf(client)} > ${textOf(destination)}`,
+  `${textOf(server)} > ${textOf(client)}`,
+];
+
+/** A connection to add to a zone, and the entries to delete first. */
+export interface MissingConnection {
+  readonly connection: TrackedConnection;
+  readonly replaces: readonly TrackedConnection[];
+}
+
+/**
+ * The connections that a zone lacks. During a migration the new node gets a copy of each packet to the machine and none from it, which
+ * leaves unanswered entries, some in the wrong direction. Only these are replaced.
+ */
+export function missingConnections(
+  wanted: readonly TrackedConnection[],
+  present: readonly ConntrackEntry[],
+): readonly MissingConnection[] {
+  const byDirection = new Map(present.flatMap((entry) => directionsOf(entry).map((each) => [each, entry] as const)));
+  return wanted.flatMap((connection) => {
+    const replaces = [...new Set(directionsOf(connection).flatMap((each) => byDirection.get(each) ?? []))];
+    return replaces.every(({ state }) => state === 'unanswered') ? [{ connection, replaces }] : [];
+  });
+}
+
+/** A number in network byte order. */
+export const bytesOf = (value: bigint, length: number): Buffer =>
+  Buffer.from(value.toString(16).padStart(2 * length, '0'), 'hex');

@@ -1,0 +1,95 @@
+/**
+ * The frames in which one agent sends connections to another, through OVN's tunnel between their nodes. They have the tunnel key 0, which no
+ * logical switch has, so a pod cannot send one. Agents of different releases exchange them: another layout needs another version.
+ *
+ *   Ethernet header | version (16 bits) | length of the port's name (16) | the name | records
+ */
+import { addFlow, halves, output, sendToAgent, subscriptionOf } from '../agent-flows.ts';
+import { basic, field, paddedMatch, word } from '../flow-statistics.ts';
+import { packetOut } from '../openflow.ts';
+import { bytesOf, type SocketAddress, type TrackedConnection } from './entries.ts';
+
+/** IEEE 802's EtherType for local use. */
+const etherType = Buffer.from('88b5', 'hex');
+const ethernetHeader = Buffer.concat([Buffer.from('0a5b000000020a5b00000001', 'hex'), etherType]);
+const VERSION = 1;
+const NAME_AT = ethernetHeader.length + 4;
+const CONTROLLER_ID = 0x5376;
+
+/** A record has the IP version, three addresses with their ports, the mark and the labels. */
+const SOCKET_BYTES = 18;
+const MARK_AT = 1 + 3 * SOCKET_BYTES;
+const RECORD_BYTES = MARK_AT + 4 + 16;
+/** With the longest name of a port, so many fit into an MTU of 1280. */
+const RECORDS_PER_FRAME = 12;
+
+/** Connections of one logical port. */
+export interface Transfer {
+  readonly port: string;
+  readonly connections: readonly TrackedConnection[];
+}
+
+export function transferFrames({ port, connections }: Transfer): readonly Buffer[] {
+  const name = Buffer.from(port);
+  const frames: Buffer[] = [];
+  for (let at = 0; at < connections.length; at += RECORDS_PER_FRAME) {
+    const records = connections.slice(at, at + RECORDS_PER_FRAME).map(recordOf);
+    frames.push(Buffer.concat([ethernetHeader, halves(VERSION, name.length), name, ...records]));
+  }
+  return frames;
+}
+
+function recordOf({ client, destination, server, mark, labels }: TrackedConnection): Buffer {
+  const sockets = [client, destination, server].flatMap(({ address, port }) => [
+    bytesOf(address.value, 16),
+    bytesOf(BigInt(port), 2),
+  ]);
+  return Buffer.concat([
+    Buffer.of(client.address.family === 'ipv4' ? 4 : 6),
+    ...sockets,
+    word(mark),
+    bytesOf(labels, 16),
+  ]);
+}
+
+/** `undefined` for a frame of another version. */
+export function readTransfer(frame: Buffer): Transfer | undefined {
+  if (frame.length < NAME_AT || frame.readUInt16BE(NAME_AT - 4) !== VERSION) return undefined;
+  const recordsAt = NAME_AT + frame.readUInt16BE(NAME_AT - 2);
+  const connections: TrackedConnection[] = [];
+  for (let at = recordsAt; at + RECORD_BYTES <= frame.length; at += RECORD_BYTES)
+    connections.push(readRecord(frame.subarray(at)));
+  return { port: frame.toString('utf8', NAME_AT, recordsAt), connections };
+}
+
+function readRecord(record: Buffer): TrackedConnection {
+  const family = record[0] === 4 ? 'ipv4' : 'ipv6';
+  const number = (from: number, to: number): bigint => BigInt(`0x${record.toString('hex', from, to)}`);
+  const socket = (index: number): SocketAddress => {
+    const portAt = 1 + index * SOCKET_BYTES + 16;
+    return {
+      address: { family, value: number(portAt - (family === 'ipv4' ? 4 : 16), portAt) },
+      port: record.readUInt16BE(portAt),
+    };
+  };
+  return {
+    client: socket(0),
+    destination: socket(1),
+    server: socket(2),
+    mark: record.readUInt32BE(MARK_AT),
+    labels: number(MARK_AT + 4, RECORD_BYTES),
+  };
+}
+
+/** The message that sends a frame into the tunnel with this OpenFlow port. */
+export const sendThrough = (tunnel: number, frame: Buffer): Buffer => packetOut(frame, output(tunnel));
+
+/** The flow that hands the frames from one tunnel to the agent. Adding it again renews it. */
+export function receivingFlow(tunnel: number): Buffer {
+  const flow = { cookie: 0x5375_626e_0000_0001n, table: 0, priority: 2000, seconds: 60 };
+  const [inPort, type, tunnelKey] = [basic(0), basic(5), basic(38)];
+  const match = paddedMatch(field(inPort, word(tunnel)), field(type, etherType), field(tunnelKey, Buffer.alloc(8)));
+  return addFlow(flow, match, sendToAgent(CONTROLLER_ID, 0xffff));
+}
+
+export const transferSubscription = (): Buffer => subscriptionOf(CONTROLLER_ID);

@@ -1,0 +1,31 @@
+/** The ports of this node from which or to which a virtual machine migrates. */
+import { claimedAddresses } from '../../model/indexes.ts';
+import type { World } from '../../store/store.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import { ipBehindSandbox } from './sandbox-ip.ts';
+
+export interface MigratingPort {
+  /** The logical port. */
+  readonly port: string;
+  /** Whether the machine leaves this node. */
+  readonly isSource: boolean;
+  /** The other node. */
+  readonly peer: string;
+  /** The port's conntrack zone on this node. */
+  readonly zone: number;
+  readonly addresses: readonly string[];
+}
+
+export function migratingPorts(world: World<AgentInputs>): readonly MigratingPort[] {
+  return world.all('Sandbox').flatMap((key) => {
+    const ip = ipBehindSandbox(world, key);
+    if (!ip?.bound || ip.movingToNode === undefined || ip.movingToNode === ip.bound.node) return [];
+    const { port, pod } = world.get('Sandbox', key)!;
+    const zone = world.get('Zones', local)?.byPort.get(port);
+    const isSource = pod.name === ip.pod;
+    if (zone === undefined || (!isSource && pod.name !== ip.movingTo)) return [];
+    return [
+      { port, isSource, peer: isSource ? ip.movingToNode : ip.bound.node, zone, addresses: claimedAddresses(ip) },
+    ];
+  });
+}
