@@ -155,7 +155,7 @@ spec:
                   maximum: 1000
                 provision:
                   type: string
-                  description: "WithPod: the pod has the interface from the start; OnRequest: it gets the interface when a NetworkAttachmentDefinition of Multus that names this object asks for it."
+                  description: "WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name."
                   default: WithPod
                   enum:
                     - WithPod

@@ -431,6 +431,14 @@ spec:
                       required:
                         - namespace
                         - name
+                    clusterDomain:
+                      type: string
+                      description: The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+                      maxLength: 253
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                          message: "is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org"
+                          messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
                       description: How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead.

@@ -31,7 +31,7 @@ const image = ['--image <name>', "image with Node.js for the command's own pods 
 /** Adds them to the program. */
 export function addClusterCommands({ command, run, runTidily, timeout, seconds, port }: CommandTools): void {
   command('trace', 'trace a packet through OVN and show what allows or drops it; exits with 1 if it does not arrive')
-    .argument('<from>', 'sender: a pod (web-0, shop/web-0), deploy/web, node/n1, or an address')
+    .argument('<from>', 'sender: a pod (web-0, shop/web-0), deploy/web, vm/db, node/n1, or an address')
     .argument('<to>', 'receiver: the same, svc/db, or a host as curl takes it (db.shop:80, https://example.com)')
     .argument('[port]', "5432, udp/53, the name of a port, or icmp (default: the receiver's first port)")
     .option(...namespace)
@@ -57,7 +57,12 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     .option('-f, --follow', 'continue with new connections after the history')
     .option('--for <time>', 'watch for this time (default: until you press Ctrl+C)', seconds)
     .option('--summary', 'print one table by workload at the end, and no line for each connection')
-    .action(runTidily<FlowsFlags>(async (flags, signal) => (await import('./commands/flows.ts')).flows(flags, signal)));
+    .argument('[machine]', 'show only connections to or from this virtual machine: vm/db')
+    .action(async (machine: string | undefined, flags: FlowsFlags) =>
+      runTidily<FlowsFlags>(async (all, signal) =>
+        (await import('./commands/flows.ts')).flows({ ...all, machine }, signal),
+      )(flags),
+    );
 
   command('northbound', 'show the rows of one object in OVN_Northbound')
     .argument('<object...>', 'kind and name: pod web-0, svc/db, vsub/web')
@@ -83,7 +88,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     );
 
   command('capture', 'record the packets of a pod as a pcap file, until you press Ctrl+C or the time is over')
-    .argument('<pod>', 'the pod: web-0, shop/web-0, deploy/web')
+    .argument('<pod>', 'the pod: web-0, shop/web-0, deploy/web, vm/db')
     .argument('[filter...]', 'expression of tcpdump: port 5432')
     .option(...namespace)
     .option('-w, --write <file>', 'file to write; - for standard output (default: POD.pcap)')

@@ -3,6 +3,7 @@ import { kinds } from '../../src/api/index.ts';
 import type { ResourceType } from '../../src/kube/index.ts';
 import { sources } from '../../src/model/sources.ts';
 import type { Api } from './cluster/api.ts';
+import { isMachine, machineNotRunning, machineTypes, podOfMachine } from './cluster/machines.ts';
 import { isWorkload, podsOfWorkload, workloadTypes } from './cluster/workloads.ts';
 import { UsageError } from './errors.ts';
 
@@ -28,9 +29,14 @@ export function idOf(words: readonly string[], namespace: string, command: strin
   return type.namespaced ? `${type.kind}/${names[0] ?? namespace}/${name}` : `${type.kind}/${name}`;
 }
 
-/** The pods of a workload, the ready ones first; any other object itself. */
+/** The pods of a workload, the ready ones first; the pod of a virtual machine; any other object itself. */
 export async function objectsBehind(api: Api, id: string): Promise<readonly string[]> {
   const [kind = '', namespace = '', name = ''] = id.split('/');
+  if (isMachine(kind)) {
+    const pod = await podOfMachine(api, namespace, name);
+    if (pod !== undefined) return [`Pod/${namespace}/${pod}`];
+    throw machineNotRunning(namespace, name);
+  }
   if (!isWorkload(kind)) return [id];
   return (await podsOfWorkload(api, kind, namespace, name)).map((pod) => `Pod/${namespace}/${pod}`);
 }
@@ -72,6 +78,7 @@ export function typeOf(text: string): ResourceType | undefined {
   const types: readonly (ResourceType & { readonly shortNames?: readonly string[] })[] = [
     ...Object.values(kinds),
     ...workloadTypes,
+    ...machineTypes,
     ...Object.values(sources).map(({ type }) => type),
   ];
   const [word = '', ...rest] = text.toLowerCase().split('.');

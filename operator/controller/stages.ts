@@ -4,8 +4,10 @@ import type { EventRecorder } from '../../src/kube/index.ts';
 import type { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { backupNotesStage } from './allocation/backup-notes.ts';
 import { Evictions } from './allocation/evictions.ts';
+import { guestMacsStage } from './allocation/guest-macs.ts';
 import { RouterAddresses } from './allocation/router-addresses.ts';
 import { VpcClaims } from './allocation/vpc-claims.ts';
+import { attachmentDefinitionsStage } from './attachment-definitions.ts';
 import { Hearings } from './clusters/hearings.ts';
 import { serviceImportsStage } from './clusters/service-imports.ts';
 import type { DatabaseAccess } from './databases/database-access.ts';
@@ -59,6 +61,8 @@ export const stageFactories: readonly ((context: StageContext, services: StageSe
   balancedLabels,
   serviceLinkNumbersStage,
   endpointSlicesStage,
+  attachmentDefinitionsStage,
+  guestMacsStage,
   serviceImportsStage,
   (context) => new RouterAddresses(context),
   backupNotesStage,

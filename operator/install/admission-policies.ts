@@ -6,6 +6,7 @@
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { classLabel, group, labels, serviceAccounts, systemNamespace, version } from '../../src/api/group.ts';
 import { derivedPrefix, importLabel } from '../../src/model/clusters/service-exports.ts';
+import { attachmentDefinitions, definitionConfig } from '../../src/model/kubernetes/multus.ts';
 import { partKinds } from '../../src/model/vpc-claims.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 
@@ -105,6 +106,23 @@ export function admissionPolicies(): readonly Manifest[] {
       ],
     }),
     ...claimPolicies(),
+    // Any other definition could make the nodes run any CNI plugin.
+    ...policy('subnetes-attachment-definitions', {
+      api: { apiGroups: [attachmentDefinitions.group], apiVersions: ['*'], operations: ['CREATE'] },
+      resources: [attachmentDefinitions.plural],
+      matchConditions: [
+        { name: 'is-controller', expression: `request.userInfo.username == '${userName(serviceAccounts.controller)}'` },
+      ],
+      variables: { config: `'${definitionConfig("' + object.metadata.name + '")}'` },
+      validations: [
+        {
+          expression: 'object.spec.config == variables.config && !has(object.metadata.annotations)',
+          message:
+            'the Subnetes controller writes only NetworkAttachmentDefinitions for NetworkAttachments of the same name',
+          reason: 'Forbidden',
+        },
+      ],
+    }),
     ...policy('subnetes-derived-services', {
       api: { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE', 'DELETE'] },
       resources: ['services'],

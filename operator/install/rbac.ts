@@ -5,6 +5,7 @@ import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
 import { serviceExports, serviceImports } from '../../src/model/clusters/service-exports.ts';
+import { attachmentDefinitions } from '../../src/model/kubernetes/multus.ts';
 import { partKinds } from '../../src/model/vpc-claims.ts';
 import { passwordsSecret } from '../../src/node/bgp/sessions.ts';
 import type { IdentityName } from '../ovn/identities.ts';
@@ -85,6 +86,8 @@ export const controllerRules: readonly PolicyRule[] = [
   // Which members they have, for whom addresses are kept.
   { apiGroups: ['apps'], resources: ['statefulsets'], verbs: read },
   { apiGroups: ['kubevirt.io'], resources: ['virtualmachines'], verbs: read },
+  // The admission policy `attachment-definitions` fixes their content.
+  { apiGroups: [attachmentDefinitions.group], resources: [attachmentDefinitions.plural], verbs: [...read, 'create'] },
   { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: read },
   { apiGroups: ['policy.networking.k8s.io'], resources: ['clusternetworkpolicies'], verbs: read },
   { apiGroups: ['policy.networking.k8s.io'], resources: ['clusternetworkpolicies/status'], verbs: ['patch'] },

@@ -12,10 +12,11 @@ import { type Address, type Family, formatAddress } from '../net/address.ts';
 import { macOf } from '../net/mac.ts';
 import type { World } from '../store/store.ts';
 import { macOfIp } from '../topology/addressing/ip.ts';
+import { isMacFree, requestedMac } from '../topology/addressing/requested-macs.ts';
 import { keepsAddress } from '../topology/addressing/stateful-sets.ts';
 import { permission } from '../topology/addressing/subnet-selection.ts';
 import type { SubnetNetwork } from '../topology/addressing/subnets.ts';
-import { guestMacs, machineOf } from '../topology/addressing/virtual-machines.ts';
+import { machineOf } from '../topology/addressing/virtual-machines.ts';
 import type { InterfaceNeed } from './need.ts';
 
 /** Where an interface of a pod is, and its addresses. */
@@ -67,14 +68,14 @@ export function newIP(
 ): KubeObject {
   const { namespace, uid } = pod.meta;
   const keeper = addresses.length > 0 || mac !== undefined ? keptFor(world, pod, network.name) : undefined;
-  // Which network of a machine an additional interface belongs to is known only to Multus.
-  const ofGuest = networkInterface === mainInterface ? guestMacs(world, pod, mainInterface)?.[0] : undefined;
+  const requested = requestedMac(world, pod, networkInterface, attachment?.name);
+  const granted = requested !== undefined && isMacFree(world, network.name, requested) ? requested : undefined;
   const spec = {
     subnet: network.name,
     interface: networkInterface,
     ...(addresses.length > 0
-      ? { addresses: addresses.map(formatAddress), mac: mac ?? freeMac(world, network, addresses, uid, ofGuest) }
-      : mac !== undefined && { mac }),
+      ? { addresses: addresses.map(formatAddress), mac: mac ?? granted ?? freeMac(world, network, addresses, uid) }
+      : mac !== undefined && { mac: granted ?? mac }),
     target:
       keeper && keeper.kind !== 'StatefulSet'
         ? { kind: 'VirtualMachine', name: keeper.name }
@@ -107,19 +108,10 @@ function keptFor(world: World<Inputs>, pod: Inputs['Pod'], subnetName: string): 
     : undefined;
 }
 
-/** The preferred MAC, else the one that follows from the address, unless another port has it. */
-function freeMac(
-  world: World<Inputs>,
-  network: Place['network'],
-  addresses: readonly Address[],
-  uid: string,
-  preferred?: string,
-): string {
-  for (const mac of [...(preferred === undefined ? [] : [preferred]), macOf(addresses[0]!)]) {
-    const isOfRouter = 'routerMac' in network && mac === network.routerMac;
-    if (!isOfRouter && world.count(ipsByMac, network.name, mac) === 0) return mac;
-  }
-  return hashedMac(['0a', '5a'], uid);
+/** The MAC that follows from the address, unless another port has it. */
+function freeMac(world: World<Inputs>, network: Place['network'], addresses: readonly Address[], uid: string): string {
+  const mac = macOf(addresses[0]!);
+  return isMacFree(world, network.name, mac) ? mac : hashedMac(['0a', '5a'], uid);
 }
 
 /** The IP of an address of a Gateway, as it is created. */

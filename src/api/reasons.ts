@@ -843,7 +843,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['IP', 'NetworkAttachment'],
     meaning: 'The interface is for pods that ask for it through Multus, and none of the selected pods has.',
-    cure: 'Name the NetworkAttachment in a NetworkAttachmentDefinition, and that one in an annotation of the pod.',
+    cure: 'Install Multus, and name the NetworkAttachment in the annotation k8s.v1.cni.cncf.io/networks of the pod.',
   },
   {
     reason: 'PodsWaiting',
@@ -1001,7 +1001,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['portWasUp'],
     meaning: 'The VirtualMachine has another macAddress than its IP, so the port drops what the guest sends.',
-    cure: 'Remove macAddress and restart the machine, or replace the IP by one with that spec.mac.',
+    cure: 'Restart the machine with a macAddress that is free. If you wrote spec.mac in the IP, make the two equal.',
   },
   {
     reason: 'PodHasOtherAddress',

@@ -31,7 +31,7 @@ export interface IPSpecProps {
    */
   readonly addresses?: readonly string[];
   /**
-   * The MAC address; absent means that the controller chooses one.
+   * The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
    */
   readonly mac?: string;
   /**

@@ -27,7 +27,7 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly priority?: number;
   /**
-   * WithPod: the pod has the interface from the start; OnRequest: it gets the interface when a NetworkAttachmentDefinition of Multus that names this object asks for it. Default: "WithPod".
+   * WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name. Default: "WithPod".
    */
   readonly provision?: 'WithPod' | 'OnRequest';
   /**

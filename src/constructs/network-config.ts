@@ -152,6 +152,10 @@ export interface NetworkConfigDnsProps {
    */
   readonly service?: ServiceName;
   /**
+   * The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+   */
+  readonly clusterDomain?: string;
+  /**
    * How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead. Default: 3600.
    */
   readonly retentionSeconds?: number;

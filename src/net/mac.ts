@@ -27,3 +27,10 @@ export function linkLocalOf(mac: string): string {
   ].map(([high = 0, low = 0]) => (high * 256 + low).toString(16));
   return formatAddress(parseAddress(`fe80::${groups.join(':')}`)!);
 }
+
+/** A MAC in any notation that Go's ParseMAC reads, in lower case with colons; `undefined` if no interface can have it. */
+export function unicastMac(text: string): string | undefined {
+  const digits = text.toLowerCase().replace(/[-:.]/g, '');
+  if (!/^[0-9a-f][02468ace][0-9a-f]{10}$/.test(digits) || /^0+$/.test(digits)) return undefined;
+  return digits.replace(/..(?!$)/g, '$&:');
+}

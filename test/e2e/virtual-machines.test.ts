@@ -2,15 +2,17 @@
 // machine (test/support/packets/virtual-machine.ts). KubeVirt itself does not run here.
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
+import { run } from '../../tools/command.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
+import { distribution } from '../support/bed/distribution.ts';
 import { type ExternalHost, underlayHostAddress } from '../support/bed/external.ts';
-import { startLauncher } from '../support/bed/launcher-pods.ts';
+import { reportArrival, startLauncher } from '../support/bed/launcher-pods.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { ip, namespaceNamed, subnet } from '../support/expect/objects.ts';
 import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { eventually, pingSeries } from '../support/packets/traffic.ts';
-import { VirtualMachine } from '../support/packets/virtual-machine.ts';
+import { askForAddress, VirtualMachine } from '../support/packets/virtual-machine.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
@@ -64,7 +66,16 @@ describe('virtual machines', function () {
     await machine.connect(pod.netns);
     const lease = await machine.askForAddress();
     const [address, router] = [addresses[0], routers[0]];
-    assert.deepEqual(lease, { address, netmask: '255.255.255.0', router, server: router, mtu: lease.mtu, routes: [] });
+    assert.deepEqual(lease, {
+      address,
+      netmask: '255.255.255.0',
+      router,
+      server: router,
+      mtu: lease.mtu,
+      routes: [],
+      hostname: 'legacy',
+      domain: 'machines.svc.cluster.local',
+    });
     assert.ok(lease.mtu >= 1280 && lease.mtu < 1500, `MTU ${lease.mtu}`);
     await machine.configure([`${addresses[0]}/24`, `${addresses[1]}/64`], routers);
   });
@@ -125,6 +136,57 @@ describe('virtual machines', function () {
     const pod = await launch('virt-launcher-legacy-3', 'n1', 'second');
     assert.deepEqual([...pod.addresses].sort(), addresses);
     assert.match((await pod.from('ip', ['link', 'show', 'eth0'])).stdout, new RegExp(mac));
+  });
+
+  it('get their macAddress and only its own routes on an interface that is added later', async () => {
+    await cluster.apply(
+      subnet('machines-storage', 'machines', ['10.76.0.0/24'], {
+        allowedNamespaces: { from: 'All' },
+        dhcp: { mode: 'Enabled' },
+      }),
+      {
+        apiVersion,
+        kind: 'NetworkAttachment',
+        metadata: { name: 'storage', namespace },
+        spec: {
+          podSelector: { matchLabels: { 'vm.kubevirt.io/name': 'legacy' } },
+          interface: 'net1',
+          subnet: 'machines-storage',
+          provision: 'OnRequest',
+          routes: [{ destination: '10.75.0.0/16' }],
+        },
+      },
+    );
+    const unrequested = 'jsonpath={.status.conditions[?(@.type=="Ready")].reason}=NotRequested';
+    await cluster.wait('vatt/storage', unrequested, 30, '-n', namespace);
+    const MAC = '02-00-00-00-00-AB';
+    const annotations = { 'k8s.v1.cni.cncf.io/networks': JSON.stringify([{ name: 'storage', namespace, mac: MAC }]) };
+    const options = { namespace, node: 'n2', from: 'n1', machine: 'legacy', instance: 'second', annotations };
+    const pod = await startLauncher(cluster, 'virt-launcher-legacy-4', options);
+    const add = (requests: object) =>
+      cluster.runners.get('n2')!.addInterface(namespace, pod.name, 'pod1', { attachment: 'storage' }, requests);
+    await assert.rejects(add({ IP: '10.76.0.200/24' }), /requests address 10.76.0.200, .* create an IP/);
+    await add({ MAC });
+    await reportArrival(cluster, pod);
+    assert.match((await pod.from('ip', ['link', 'show', 'pod1'])).stdout, /02:00:00:00:00:ab/);
+    const { router, routes } = await askForAddress(pod.from, 'pod1');
+    assert.deepEqual({ router, routes }, { router: undefined, routes: ['10.75.0.0/16 10.76.0.1'] });
+  });
+
+  it('are known to the command line by their own name, in the pod that runs the guest', async () => {
+    const env = { KUBECONFIG: cluster.bed.kube.kubeconfig };
+    const subnetes = async (...args: readonly string[]) =>
+      (
+        await run(process.execPath, [distribution('cli/subnetes.js'), ...args, '-n', namespace], {
+          env,
+          timeout: 120_000,
+        })
+      ).stdout;
+    await cluster.deletePod('virt-launcher-legacy-3', namespace);
+    await launch('virt-launcher-legacy-5', 'n1', 'second', 'n2');
+    assert.match(await subnetes('why', 'vm/legacy'), /virt-launcher-legacy-4 is Ready.*migrating +to node n1/s);
+    assert.match(await subnetes('trace', 'client', 'vm/legacy', '80'), /virt-launcher-legacy-4/);
+    await assert.rejects(subnetes('why', 'vm/absent'), /no virtual machine machines.absent is running/);
   });
 
   describe('that talk to the outside', () => {

@@ -267,6 +267,15 @@ rules:
       - list
       - watch
   - apiGroups:
+      - k8s.cni.cncf.io
+    resources:
+      - network-attachment-definitions
+    verbs:
+      - get
+      - list
+      - watch
+      - create
+  - apiGroups:
       - networking.k8s.io
     resources:
       - networkpolicies
@@ -924,6 +933,46 @@ metadata:
     app.kubernetes.io/part-of: subnetes
 spec:
   policyName: subnetes-class-label
+  validationActions:
+    - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: subnetes-attachment-definitions
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - k8s.cni.cncf.io
+        apiVersions:
+          - "*"
+        operations:
+          - CREATE
+        resources:
+          - network-attachment-definitions
+  matchConditions:
+    - name: is-controller
+      expression: request.userInfo.username == 'system:serviceaccount:subnetes-system:controller'
+  variables:
+    - name: config
+      expression: "'{\"cniVersion\":\"1.0.0\",\"type\":\"subnetes\",\"attachment\":\"' + object.metadata.name + '\"}'"
+  validations:
+    - expression: object.spec.config == variables.config && !has(object.metadata.annotations)
+      message: the Subnetes controller writes only NetworkAttachmentDefinitions for NetworkAttachments of the same name
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: subnetes-attachment-definitions
+  labels:
+    app.kubernetes.io/part-of: subnetes
+spec:
+  policyName: subnetes-attachment-definitions
   validationActions:
     - Deny
 ---

@@ -4,8 +4,11 @@
  *
  * Source: CNI specification 1.1.0, "ADD"; Multus 4, pkg/multus/multus.go (DelegateAdd).
  */
+
+import { canonicalAddress } from '../../../src/net/loose.ts';
+import { unicastMac } from '../../../src/net/mac.ts';
 import { CniError, cniCodes } from '../../cni/spec.ts';
-import { type Assignments, type AwaitOptions, whenSeen } from './await-assignment.ts';
+import { type Assignments, type AwaitOptions, awaitAssignment, whenSeen } from './await-assignment.ts';
 import type { AddRequest } from './cni-request.ts';
 import { observePodLink } from './pod-link.ts';
 import type { Sandbox } from './sandbox.ts';
@@ -31,6 +34,36 @@ export function requestedInterface(
   });
 }
 
+/** Resolves when the interface's IP has the MAC and the addresses that the pod has requested from Multus, and rejects if it keeps other ones. */
+export async function awaitRequestedAddressing(
+  assignments: Assignments,
+  request: AddRequest,
+  options: AwaitOptions,
+): Promise<void> {
+  const { pod, ifname, ipInterface = ifname, requestedMac, requestedAddresses = [] } = request;
+  if (requestedMac === undefined && requestedAddresses.length === 0) return;
+  const { ip, addresses } = await awaitAssignment(assignments, request, options);
+  const addressOf = (cidr: string): string => canonicalAddress(cidr.replace(/\/.*/, ''));
+  const missing = requestedAddresses
+    .map(addressOf)
+    .find((each) => !addresses.some(({ cidr }) => addressOf(cidr) === each));
+  if (missing !== undefined) {
+    const fix = `remove "ips" from the annotation, or first create an IP with this address, interface: ${ipInterface} and the pod as its target, and then create the pod again`;
+    throw new CniError(cniCodes.refused, `the pod requests address ${missing}, which IP ${ip} does not have: ${fix}`);
+  }
+  if (requestedMac === undefined) return;
+  // The controller may be changing the MAC of a virtual machine's IP at this moment.
+  const timing = { signal: options.signal, lateAfterMs: options.unservedAfterMs * patience };
+  await whenSeen(assignments, pod, ipInterface, timing, (isLate) => {
+    const assignment = assignments.of(pod, ipInterface);
+    if (assignment.state === 'assigned' && assignment.mac === unicastMac(requestedMac)) return true;
+    if (!isLate) return undefined;
+    const fix =
+      'request a unicast MAC that is free in the Subnet. If the IP is older than the pod, request its MAC or replace the IP';
+    throw new CniError(cniCodes.refused, `the pod requests MAC ${requestedMac}, which IP ${ip} does not have: ${fix}`);
+  });
+}
+
 /**
  * Refuses an interface that the pod has already.
  * @param present the node's sandboxes
@@ -39,7 +72,8 @@ export async function refusePresent(wanted: Sandbox, present: readonly Sandbox[]
   const { containerId, netns, ifname, port } = wanted;
   const same = present.find((each) => each.containerId === containerId && each.port === port);
   if (same) {
-    const cure = 'name each NetworkAttachment once, and only such with provision: OnRequest';
+    const cure =
+      'name each NetworkAttachment once, and only such with provision: OnRequest. For a second interface in the same Subnet, create a second NetworkAttachment with another spec.interface';
     throw new CniError(cniCodes.refused, `the pod has this interface already, as ${same.ifname}: ${cure}`);
   }
   if (await observePodLink(netns, ifname)) {

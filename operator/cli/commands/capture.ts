@@ -25,6 +25,9 @@ export interface CaptureFlags extends ClusterFlags {
   readonly output: Format;
 }
 
+/** All pods of one running virtual machine have this label of KubeVirt, so a recording goes on after a migration. */
+const instanceLabel = 'kubevirt.io/created-by';
+
 /** Seconds for starting, in addition to the time of the recording. */
 const startSeconds = 60;
 
@@ -60,7 +63,8 @@ export async function capture(
     const { namespace } = pod;
     made = { namespace, pod: pod.name };
     // A label of its own selects this pod alone: its others are those of all its siblings.
-    await label(api, made, name);
+    const instance = object.metadata.labels?.[instanceLabel];
+    if (!instance) await label(api, made, name);
     doing(`starting pod ${namespace}/${name}, which collects the packets`);
     const labels = { [temporaryLabel]: 'capture', 'subnetes.io/collects': name };
     await api.apply(
@@ -83,7 +87,7 @@ export async function capture(
       kind: 'MirrorSession',
       metadata: { name, namespace },
       spec: {
-        podSelector: { matchLabels: { [temporaryLabel]: name } },
+        podSelector: { matchLabels: instance ? { [instanceLabel]: instance } : { [temporaryLabel]: name } },
         sink: { pod: { name } },
         expiresAfterSeconds: Math.max(10, flags.timeout + startSeconds),
       },

@@ -3,18 +3,22 @@ import { anySignal } from '../../../src/any-signal.ts';
 import { readSelector, selectorAdvice } from '../../../src/flows/filter.ts';
 import { Summary, summaryText } from '../../../src/flows/summary.ts';
 import { flowLine } from '../../../src/flows/text.ts';
-import type { FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
+import type { Flow, FlowEvent, FlowFilter } from '../../../src/model/flows/flow.ts';
 import { Api } from '../cluster/api.ts';
 import { type FlowRequest, watchFlows } from '../cluster/flow-stream.ts';
 import { OnlyForAdmins } from '../cluster/inspection.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { isMachine } from '../cluster/machines.ts';
 import { UsageError } from '../errors.ts';
+import { idOf } from '../object-names.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
 
 /** Flags of the command. */
 export interface FlowsFlags extends ClusterFlags {
   readonly namespace?: string;
   readonly pod?: string;
+  /** The argument: `vm/NAME`. */
+  readonly machine?: string | undefined;
   readonly selector?: string;
   readonly vpc?: string;
   readonly port?: number;
@@ -33,7 +37,9 @@ const WARNING_MS = 5000;
 /** Prints flows until the history is complete, the time is over, or the user interrupts. */
 export async function flows(flags: FlowsFlags, interrupted: AbortSignal): Promise<void> {
   const follow = flags.since === undefined || flags.follow === true || flags.for !== undefined;
-  const request = { filter: filterOf(flags), sinceSeconds: flags.since, follow };
+  const machine = machineOf(flags);
+  const filter = filterOf(machine ? { ...flags, namespace: machine.namespace } : flags);
+  const request = { filter, sinceSeconds: flags.since, follow };
   const api = new Api(await connectionOf(flags));
   if (flags.pod === request.filter.pod && flags.pod !== undefined && flags.namespace === undefined)
     progress('ok', `pod ${flags.pod} of namespace ${request.filter.namespace}; choose another with -n`);
@@ -48,7 +54,7 @@ export async function flows(flags: FlowsFlags, interrupted: AbortSignal): Promis
     for await (const event of permitted(api, request, flags, anySignal(interrupted, over.signal))) {
       if (event.type === 'watching' && flags.for !== undefined)
         timer = setTimeout(() => over.abort(), flags.for * 1000);
-      output.take(event);
+      if (!machine || event.type !== 'flow' || involves(event.flow, machine)) output.take(event);
     }
   } finally {
     clearTimeout(timer);
@@ -56,6 +62,24 @@ export async function flows(flags: FlowsFlags, interrupted: AbortSignal): Promis
     output.end();
   }
 }
+
+interface Machine {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** @throws UsageError if the argument names something else */
+function machineOf(flags: FlowsFlags): Machine | undefined {
+  if (flags.machine === undefined) return undefined;
+  const [kind, namespace = '', name = ''] = idOf([flags.machine], namespaceOf(flags), 'flows').split('/');
+  if (!isMachine(kind) || name === '')
+    throw new UsageError(`${flags.machine} is no virtual machine: write vm/NAME, or choose pods with --pod or -l`);
+  return { namespace, name };
+}
+
+/** By the pod's owner, because a machine gets another pod with each restart and migration. */
+const involves = ({ from, to }: Flow, { namespace, name }: Machine): boolean =>
+  [from, to].some((end) => end.namespace === namespace && isMachine(end.workload?.kind) && end.workload?.name === name);
 
 /** All namespaces for an admin, else that of the context. */
 async function* permitted(api: Api, request: FlowRequest, flags: FlowsFlags, signal: AbortSignal) {

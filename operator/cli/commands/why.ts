@@ -9,6 +9,7 @@ import { sources } from '../../../src/model/sources.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { isMachine } from '../cluster/machines.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { idOf, objectsBehind } from '../object-names.ts';
@@ -44,7 +45,9 @@ export async function explainObject(words: readonly string[], flags: WhyFlags): 
     if (!answer || broken.length > 0) tell(hidden);
     if (!answer) throw missing(named);
     const { id, found } = answer;
-    const count = `${titleOf(named)}: ${answers.length - broken.length} of ${answers.length} pods are Ready`;
+    const count = isMachine(splitId(named)[0])
+      ? `${titleOf(named)} is in ${titleOf(id)}`
+      : `${titleOf(named)}: ${answers.length - broken.length} of ${answers.length} pods are Ready`;
     result(flags.output, { object: id, ...found }, [...(id === named ? [] : [count]), whyText(id, found)].join('\n'));
     return broken.length > 0 ? 1 : 0;
   } finally {

@@ -3,9 +3,10 @@
 import { createInterface } from 'node:readline/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { inUseFinalizer, kinds, systemNamespace } from '../../../src/api/index.ts';
-import { nodes } from '../../../src/kube/built-in.ts';
+import { nodes, v1Type } from '../../../src/kube/built-in.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
 import type { JobObject } from '../../../src/kube/objects.ts';
+import { attachmentDefinitions } from '../../../src/model/kubernetes/multus.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
@@ -57,6 +58,7 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
     const lost = hasFlannel
       ? 'Flannel runs on all nodes again. Restart those that ran Subnetes, so that their pods get its network.'
       : 'Pods that still run have no network: install a network plugin, then delete them.';
+    await warnOfMultus(api);
     // Last: a run that is interrupted before this still finds the installation.
     await deleteNamespace(api, signal);
     progress('ok', 'all objects are deleted');
@@ -64,6 +66,17 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
   } finally {
     api.close();
   }
+}
+
+/** Multus copies the configuration of the cluster's network plugin into its own, which makes a node Ready. */
+async function warnOfMultus(api: Api): Promise<void> {
+  const { plural, group } = attachmentDefinitions;
+  const definitions = v1Type('apiextensions.k8s.io', 'customresourcedefinitions', 'CustomResourceDefinition', false);
+  if (await api.find(definitions, `${plural}.${group}`))
+    progress(
+      'warning',
+      'Multus may keep a copy of the CNI configuration of Subnetes: delete /etc/cni/net.d/00-multus.conf* on each node, and restart Multus',
+    );
 }
 
 const namespaceObject: Manifest = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: systemNamespace } };

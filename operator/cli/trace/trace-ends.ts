@@ -13,6 +13,7 @@ import { sources } from '../../../src/model/sources.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { canonicalAddress } from '../../../src/net/loose.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
+import { isMachine, machineNotRunning, podOfMachine } from '../cluster/machines.ts';
 import { isWorkload, podsOfWorkload, workloadTypes } from '../cluster/workloads.ts';
 import { UsageError } from '../errors.ts';
 import { type HostInCluster, hostInCluster, typeOf } from '../object-names.ts';
@@ -101,7 +102,10 @@ async function find(api: Api, text: string, namespace: string, { beside, isHost 
   if (imported) return imported;
   const parts = text.split('/');
   const word = parts.length > 1 ? typeOf(parts[0]!)?.kind : undefined;
-  const kind = word !== undefined && (['Pod', 'Service', 'Node'].includes(word) || isWorkload(word)) ? word : undefined;
+  const kind =
+    word !== undefined && (['Pod', 'Service', 'Node'].includes(word) || isWorkload(word) || isMachine(word))
+      ? word
+      : undefined;
   const path = parts.slice(kind ? 1 : 0);
   const name = path.pop() ?? '';
   const written = path.pop();
@@ -112,6 +116,7 @@ async function find(api: Api, text: string, namespace: string, { beside, isHost 
   const place = written ?? namespace;
   const isBare = parts.length === 1;
   const inNamespace = async (of: string): Promise<NamedEnd | undefined> => {
+    if (isMachine(kind)) return findMachine(api, of, name);
     if (kind !== undefined && isWorkload(kind)) return findWorkload(api, kind, of, name);
     const pod = async () => (kind === undefined || kind === 'Pod' ? findPod(api, of, name) : undefined);
     const service = async () => (kind === undefined || kind === 'Service' ? findService(api, of, name) : undefined);
@@ -134,6 +139,12 @@ async function find(api: Api, text: string, namespace: string, { beside, isHost 
   const where = kind === 'Node' || host ? '' : ` in namespace ${place}`;
   const list = kind === 'Node' ? 'nodes' : 'pods,services -A';
   throw new UsageError(`there is no ${kind?.toLowerCase() ?? 'pod or Service'} ${name}${where}: kubectl get ${list}`);
+}
+
+async function findMachine(api: Api, namespace: string, name: string): Promise<NamedEnd | undefined> {
+  const pod = await podOfMachine(api, namespace, name);
+  if (pod === undefined) throw machineNotRunning(namespace, name);
+  return findPod(api, namespace, pod);
 }
 
 /** A pod of a workload, or else its template. */

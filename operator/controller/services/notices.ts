@@ -1,7 +1,8 @@
-/** Writes the warning events about Services, pods and NetworkPolicies, each once for as long as its cause lasts. */
+/** Writes the warning events about Services, pods, VirtualMachines and NetworkPolicies, each once for as long as its cause lasts. */
 import { apiVersionOf, type EventRecorder } from '../../../src/kube/index.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { sources } from '../../../src/model/sources.ts';
+import { retentionNotices } from '../../../src/topology/addressing/virtual-machines.ts';
 import {
   bandwidthNotices,
   hostPortNotices,
@@ -11,7 +12,7 @@ import {
 } from '../../../src/topology/policies/notices.ts';
 import { type Concern, Stage, type StageContext } from '../stage.ts';
 
-type Subject = 'Service' | 'Pod' | 'NetworkPolicy';
+type Subject = 'Service' | 'Pod' | 'NetworkPolicy' | 'VirtualMachine';
 type Notices = readonly Notice[];
 
 /** The stage. */
@@ -45,6 +46,7 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
   });
   return new Stage('notices', context)
     .add(concern('Service', serviceNotices))
+    .add(concern('VirtualMachine', retentionNotices))
     .add(concern('NetworkPolicy', policyNotices))
     .add({
       ...concern('Pod', (now, key) => [...hostPortNotices(now, key), ...bandwidthNotices(now, key)]),

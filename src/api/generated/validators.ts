@@ -34183,6 +34183,7 @@ const schema32 = {
               required: ['namespace', 'name'],
               additionalProperties: false,
             },
+            clusterDomain: { type: 'string', maxLength: 253 },
             retentionSeconds: { type: 'integer', minimum: 60, maximum: 604800 },
           },
           required: ['service', 'retentionSeconds'],
@@ -35962,7 +35963,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               errors++;
             }
             for (const key5 in data38) {
-              if (!(key5 === 'service' || key5 === 'retentionSeconds')) {
+              if (!(key5 === 'service' || key5 === 'clusterDomain' || key5 === 'retentionSeconds')) {
                 const err101 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
@@ -36113,10 +36114,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data38.clusterDomain !== undefined) {
+              const data42 = data38.clusterDomain;
+              if (typeof data42 === 'string') {
+                if (data42.length > 253) {
+                  const err110 = {
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err110];
+                  } else {
+                    vErrors.push(err110);
+                  }
+                  errors++;
+                }
+              } else {
+                const err111 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err111];
+                } else {
+                  vErrors.push(err111);
+                }
+                errors++;
+              }
+            }
             if (data38.retentionSeconds !== undefined) {
-              const data42 = data38.retentionSeconds;
-              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
-                const err110 = {
+              const data43 = data38.retentionSeconds;
+              if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
+                const err112 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -36124,15 +36159,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err110];
+                  vErrors = [err112];
                 } else {
-                  vErrors.push(err110);
+                  vErrors.push(err112);
                 }
                 errors++;
               }
-              if (typeof data42 == 'number' && isFinite(data42)) {
-                if (data42 > 604800 || isNaN(data42)) {
-                  const err111 = {
+              if (typeof data43 == 'number' && isFinite(data43)) {
+                if (data43 > 604800 || isNaN(data43)) {
+                  const err113 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -36140,14 +36175,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err111];
+                    vErrors = [err113];
                   } else {
-                    vErrors.push(err111);
+                    vErrors.push(err113);
                   }
                   errors++;
                 }
-                if (data42 < 60 || isNaN(data42)) {
-                  const err112 = {
+                if (data43 < 60 || isNaN(data43)) {
+                  const err114 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -36155,16 +36190,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err112];
+                    vErrors = [err114];
                   } else {
-                    vErrors.push(err112);
+                    vErrors.push(err114);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err113 = {
+            const err115 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -36172,17 +36207,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err113];
+              vErrors = [err115];
             } else {
-              vErrors.push(err113);
+              vErrors.push(err115);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data43 = data3.flowHistoryMinutes;
-          if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
-            const err114 = {
+          const data44 = data3.flowHistoryMinutes;
+          if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
+            const err116 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -36190,55 +36225,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err114];
+              vErrors = [err116];
             } else {
-              vErrors.push(err114);
+              vErrors.push(err116);
             }
             errors++;
           }
-          if (typeof data43 == 'number' && isFinite(data43)) {
-            if (data43 > 60 || isNaN(data43)) {
-              const err115 = {
+          if (typeof data44 == 'number' && isFinite(data44)) {
+            if (data44 > 60 || isNaN(data44)) {
+              const err117 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err115];
-              } else {
-                vErrors.push(err115);
-              }
-              errors++;
-            }
-            if (data43 < 1 || isNaN(data43)) {
-              const err116 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err116];
-              } else {
-                vErrors.push(err116);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data44 = data3.bfd;
-          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
-            if (data44.minRxMilliseconds === undefined) {
-              const err117 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err117];
@@ -36247,13 +36247,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data44.minTxMilliseconds === undefined) {
+            if (data44 < 1 || isNaN(data44)) {
               const err118 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err118];
@@ -36262,13 +36262,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data44.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data45 = data3.bfd;
+          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+            if (data45.minRxMilliseconds === undefined) {
               const err119 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err119];
@@ -36277,9 +36282,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data44) {
+            if (data45.minTxMilliseconds === undefined) {
+              const err120 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err120];
+              } else {
+                vErrors.push(err120);
+              }
+              errors++;
+            }
+            if (data45.multiplier === undefined) {
+              const err121 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err121];
+              } else {
+                vErrors.push(err121);
+              }
+              errors++;
+            }
+            for (const key7 in data45) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err120 = {
+                const err122 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -36287,17 +36322,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err120];
+                  vErrors = [err122];
                 } else {
-                  vErrors.push(err120);
+                  vErrors.push(err122);
                 }
                 errors++;
               }
             }
-            if (data44.minRxMilliseconds !== undefined) {
-              const data45 = data44.minRxMilliseconds;
-              if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
-                const err121 = {
+            if (data45.minRxMilliseconds !== undefined) {
+              const data46 = data45.minRxMilliseconds;
+              if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
+                const err123 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -36305,15 +36340,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err121];
+                  vErrors = [err123];
                 } else {
-                  vErrors.push(err121);
+                  vErrors.push(err123);
                 }
                 errors++;
               }
-              if (typeof data45 == 'number' && isFinite(data45)) {
-                if (data45 > 60000 || isNaN(data45)) {
-                  const err122 = {
+              if (typeof data46 == 'number' && isFinite(data46)) {
+                if (data46 > 60000 || isNaN(data46)) {
+                  const err124 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -36321,54 +36356,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err122];
+                    vErrors = [err124];
                   } else {
-                    vErrors.push(err122);
+                    vErrors.push(err124);
                   }
                   errors++;
                 }
-                if (data45 < 100 || isNaN(data45)) {
-                  const err123 = {
+                if (data46 < 100 || isNaN(data46)) {
+                  const err125 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err123];
-                  } else {
-                    vErrors.push(err123);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data44.minTxMilliseconds !== undefined) {
-              const data46 = data44.minTxMilliseconds;
-              if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
-                const err124 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err124];
-                } else {
-                  vErrors.push(err124);
-                }
-                errors++;
-              }
-              if (typeof data46 == 'number' && isFinite(data46)) {
-                if (data46 > 60000 || isNaN(data46)) {
-                  const err125 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err125];
@@ -36377,48 +36377,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data46 < 100 || isNaN(data46)) {
-                  const err126 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err126];
-                  } else {
-                    vErrors.push(err126);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data44.multiplier !== undefined) {
-              const data47 = data44.multiplier;
+            if (data45.minTxMilliseconds !== undefined) {
+              const data47 = data45.minTxMilliseconds;
               if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
-                const err127 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err126 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err127];
+                  vErrors = [err126];
                 } else {
-                  vErrors.push(err127);
+                  vErrors.push(err126);
                 }
                 errors++;
               }
               if (typeof data47 == 'number' && isFinite(data47)) {
-                if (data47 > 20 || isNaN(data47)) {
-                  const err128 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data47 > 60000 || isNaN(data47)) {
+                  const err127 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err127];
+                  } else {
+                    vErrors.push(err127);
+                  }
+                  errors++;
+                }
+                if (data47 < 100 || isNaN(data47)) {
+                  const err128 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err128];
@@ -36427,8 +36427,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data47 < 2 || isNaN(data47)) {
-                  const err129 = {
+              }
+            }
+            if (data45.multiplier !== undefined) {
+              const data48 = data45.multiplier;
+              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
+                const err129 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err129];
+                } else {
+                  vErrors.push(err129);
+                }
+                errors++;
+              }
+              if (typeof data48 == 'number' && isFinite(data48)) {
+                if (data48 > 20 || isNaN(data48)) {
+                  const err130 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err130];
+                  } else {
+                    vErrors.push(err130);
+                  }
+                  errors++;
+                }
+                if (data48 < 2 || isNaN(data48)) {
+                  const err131 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -36436,16 +36471,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err129];
+                    vErrors = [err131];
                   } else {
-                    vErrors.push(err129);
+                    vErrors.push(err131);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err130 = {
+            const err132 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -36453,18 +36488,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err130];
+              vErrors = [err132];
             } else {
-              vErrors.push(err130);
+              vErrors.push(err132);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data48 = data3.mirroring;
-          if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
-            if (data48.nodeInterfaces === undefined) {
-              const err131 = {
+          const data49 = data3.mirroring;
+          if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
+            if (data49.nodeInterfaces === undefined) {
+              const err133 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -36472,13 +36507,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err131];
+                vErrors = [err133];
               } else {
-                vErrors.push(err131);
+                vErrors.push(err133);
               }
               errors++;
             }
-            for (const key8 in data48) {
+            for (const key8 in data49) {
               if (
                 !(
                   key8 === 'nodeInterfaces' ||
@@ -36487,47 +36522,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
-                const err132 = {
+                const err134 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err132];
-                } else {
-                  vErrors.push(err132);
-                }
-                errors++;
-              }
-            }
-            if (data48.nodeInterfaces !== undefined) {
-              const data49 = data48.nodeInterfaces;
-              if (typeof data49 !== 'string') {
-                const err133 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err133];
-                } else {
-                  vErrors.push(err133);
-                }
-                errors++;
-              }
-              if (!(data49 === 'Allowed' || data49 === 'Denied')) {
-                const err134 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err134];
@@ -36537,11 +36537,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data48.collectors !== undefined) {
-              const data50 = data48.collectors;
-              if (Array.isArray(data50)) {
-                if (data50.length > 32) {
-                  const err135 = {
+            if (data49.nodeInterfaces !== undefined) {
+              const data50 = data49.nodeInterfaces;
+              if (typeof data50 !== 'string') {
+                const err135 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err135];
+                } else {
+                  vErrors.push(err135);
+                }
+                errors++;
+              }
+              if (!(data50 === 'Allowed' || data50 === 'Denied')) {
+                const err136 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err136];
+                } else {
+                  vErrors.push(err136);
+                }
+                errors++;
+              }
+            }
+            if (data49.collectors !== undefined) {
+              const data51 = data49.collectors;
+              if (Array.isArray(data51)) {
+                if (data51.length > 32) {
+                  const err137 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -36549,18 +36584,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err135];
+                    vErrors = [err137];
                   } else {
-                    vErrors.push(err135);
+                    vErrors.push(err137);
                   }
                   errors++;
                 }
-                const len7 = data50.length;
+                const len7 = data51.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data51 = data50[i7];
-                  if (typeof data51 === 'string') {
-                    if (data51.length > 64) {
-                      const err136 = {
+                  const data52 = data51[i7];
+                  if (typeof data52 === 'string') {
+                    if (data52.length > 64) {
+                      const err138 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -36568,14 +36603,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err136];
+                        vErrors = [err138];
                       } else {
-                        vErrors.push(err136);
+                        vErrors.push(err138);
                       }
                       errors++;
                     }
                   } else {
-                    const err137 = {
+                    const err139 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -36583,25 +36618,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err137];
+                      vErrors = [err139];
                     } else {
-                      vErrors.push(err137);
+                      vErrors.push(err139);
                     }
                     errors++;
                   }
                 }
-                let i8 = data50.length;
+                let i8 = data51.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data50[i8];
+                    const item0 = data51[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err138 = {
+                      const err140 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -36609,9 +36644,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err138];
+                        vErrors = [err140];
                       } else {
-                        vErrors.push(err138);
+                        vErrors.push(err140);
                       }
                       errors++;
                       break;
@@ -36620,7 +36655,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err139 = {
+                const err141 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -36628,19 +36663,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err139];
+                  vErrors = [err141];
                 } else {
-                  vErrors.push(err139);
+                  vErrors.push(err141);
                 }
                 errors++;
               }
             }
-            if (data48.namespaceSelector !== undefined) {
-              const data52 = data48.namespaceSelector;
-              if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
-                for (const key9 in data52) {
+            if (data49.namespaceSelector !== undefined) {
+              const data53 = data49.namespaceSelector;
+              if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
+                for (const key9 in data53) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err140 = {
+                    const err142 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -36649,18 +36684,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err140];
+                      vErrors = [err142];
                     } else {
-                      vErrors.push(err140);
+                      vErrors.push(err142);
                     }
                     errors++;
                   }
                 }
-                if (data52.matchLabels !== undefined) {
-                  const data53 = data52.matchLabels;
-                  if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
-                    if (Object.keys(data53).length > 32) {
-                      const err141 = {
+                if (data53.matchLabels !== undefined) {
+                  const data54 = data53.matchLabels;
+                  if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                    if (Object.keys(data54).length > 32) {
+                      const err143 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -36669,17 +36704,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err141];
+                        vErrors = [err143];
                       } else {
-                        vErrors.push(err141);
+                        vErrors.push(err143);
                       }
                       errors++;
                     }
-                    for (const key10 in data53) {
-                      const data54 = data53[key10];
-                      if (typeof data54 === 'string') {
-                        if (data54.length > 63) {
-                          const err142 = {
+                    for (const key10 in data54) {
+                      const data55 = data54[key10];
+                      if (typeof data55 === 'string') {
+                        if (data55.length > 63) {
+                          const err144 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -36691,14 +36726,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err142];
+                            vErrors = [err144];
                           } else {
-                            vErrors.push(err142);
+                            vErrors.push(err144);
                           }
                           errors++;
                         }
                       } else {
-                        const err143 = {
+                        const err145 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -36710,15 +36745,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err143];
+                          vErrors = [err145];
                         } else {
-                          vErrors.push(err143);
+                          vErrors.push(err145);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err144 = {
+                    const err146 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -36727,18 +36762,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err144];
+                      vErrors = [err146];
                     } else {
-                      vErrors.push(err144);
+                      vErrors.push(err146);
                     }
                     errors++;
                   }
                 }
-                if (data52.matchExpressions !== undefined) {
-                  const data55 = data52.matchExpressions;
-                  if (Array.isArray(data55)) {
-                    if (data55.length > 16) {
-                      const err145 = {
+                if (data53.matchExpressions !== undefined) {
+                  const data56 = data53.matchExpressions;
+                  if (Array.isArray(data56)) {
+                    if (data56.length > 16) {
+                      const err147 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -36747,18 +36782,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err145];
+                        vErrors = [err147];
                       } else {
-                        vErrors.push(err145);
+                        vErrors.push(err147);
                       }
                       errors++;
                     }
-                    const len8 = data55.length;
+                    const len8 = data56.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data56 = data55[i9];
-                      if (data56 && typeof data56 == 'object' && !Array.isArray(data56)) {
-                        if (data56.key === undefined) {
-                          const err146 = {
+                      const data57 = data56[i9];
+                      if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
+                        if (data57.key === undefined) {
+                          const err148 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -36767,14 +36802,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err146];
+                            vErrors = [err148];
                           } else {
-                            vErrors.push(err146);
+                            vErrors.push(err148);
                           }
                           errors++;
                         }
-                        if (data56.operator === undefined) {
-                          const err147 = {
+                        if (data57.operator === undefined) {
+                          const err149 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -36783,59 +36818,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err147];
+                            vErrors = [err149];
                           } else {
-                            vErrors.push(err147);
+                            vErrors.push(err149);
                           }
                           errors++;
                         }
-                        for (const key11 in data56) {
+                        for (const key11 in data57) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err148 = {
+                            const err150 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err148];
-                            } else {
-                              vErrors.push(err148);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data56.key !== undefined) {
-                          const data57 = data56.key;
-                          if (typeof data57 === 'string') {
-                            if (data57.length > 317) {
-                              const err149 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err149];
-                              } else {
-                                vErrors.push(err149);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err150 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err150];
@@ -36845,10 +36842,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data56.operator !== undefined) {
-                          const data58 = data56.operator;
-                          if (typeof data58 !== 'string') {
-                            const err151 = {
+                        if (data57.key !== undefined) {
+                          const data58 = data57.key;
+                          if (typeof data58 === 'string') {
+                            if (data58.length > 317) {
+                              const err151 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err151];
+                              } else {
+                                vErrors.push(err151);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err152 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err152];
+                            } else {
+                              vErrors.push(err152);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data57.operator !== undefined) {
+                          const data59 = data57.operator;
+                          if (typeof data59 !== 'string') {
+                            const err153 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -36858,16 +36893,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err151];
+                              vErrors = [err153];
                             } else {
-                              vErrors.push(err151);
+                              vErrors.push(err153);
                             }
                             errors++;
                           }
                           if (
-                            !(data58 === 'In' || data58 === 'NotIn' || data58 === 'Exists' || data58 === 'DoesNotExist')
+                            !(data59 === 'In' || data59 === 'NotIn' || data59 === 'Exists' || data59 === 'DoesNotExist')
                           ) {
-                            const err152 = {
+                            const err154 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -36881,18 +36916,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err152];
+                              vErrors = [err154];
                             } else {
-                              vErrors.push(err152);
+                              vErrors.push(err154);
                             }
                             errors++;
                           }
                         }
-                        if (data56.values !== undefined) {
-                          const data59 = data56.values;
-                          if (Array.isArray(data59)) {
-                            if (data59.length > 32) {
-                              const err153 = {
+                        if (data57.values !== undefined) {
+                          const data60 = data57.values;
+                          if (Array.isArray(data60)) {
+                            if (data60.length > 32) {
+                              const err155 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -36902,18 +36937,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err153];
+                                vErrors = [err155];
                               } else {
-                                vErrors.push(err153);
+                                vErrors.push(err155);
                               }
                               errors++;
                             }
-                            const len9 = data59.length;
+                            const len9 = data60.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data60 = data59[i10];
-                              if (typeof data60 === 'string') {
-                                if (data60.length > 63) {
-                                  const err154 = {
+                              const data61 = data60[i10];
+                              if (typeof data61 === 'string') {
+                                if (data61.length > 63) {
+                                  const err156 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -36927,14 +36962,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err154];
+                                    vErrors = [err156];
                                   } else {
-                                    vErrors.push(err154);
+                                    vErrors.push(err156);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err155 = {
+                                const err157 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -36948,15 +36983,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err155];
+                                  vErrors = [err157];
                                 } else {
-                                  vErrors.push(err155);
+                                  vErrors.push(err157);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err156 = {
+                            const err158 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -36966,15 +37001,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err156];
+                              vErrors = [err158];
                             } else {
-                              vErrors.push(err156);
+                              vErrors.push(err158);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err157 = {
+                        const err159 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -36983,15 +37018,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err157];
+                          vErrors = [err159];
                         } else {
-                          vErrors.push(err157);
+                          vErrors.push(err159);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err158 = {
+                    const err160 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -37000,15 +37035,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err158];
+                      vErrors = [err160];
                     } else {
-                      vErrors.push(err158);
+                      vErrors.push(err160);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err159 = {
+                const err161 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -37016,17 +37051,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err159];
+                  vErrors = [err161];
                 } else {
-                  vErrors.push(err159);
+                  vErrors.push(err161);
                 }
                 errors++;
               }
             }
-            if (data48.sessionsPerNamespace !== undefined) {
-              const data61 = data48.sessionsPerNamespace;
-              if (!(typeof data61 == 'number' && !(data61 % 1) && !isNaN(data61) && isFinite(data61))) {
-                const err160 = {
+            if (data49.sessionsPerNamespace !== undefined) {
+              const data62 = data49.sessionsPerNamespace;
+              if (!(typeof data62 == 'number' && !(data62 % 1) && !isNaN(data62) && isFinite(data62))) {
+                const err162 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -37034,15 +37069,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err160];
+                  vErrors = [err162];
                 } else {
-                  vErrors.push(err160);
+                  vErrors.push(err162);
                 }
                 errors++;
               }
-              if (typeof data61 == 'number' && isFinite(data61)) {
-                if (data61 > 1000 || isNaN(data61)) {
-                  const err161 = {
+              if (typeof data62 == 'number' && isFinite(data62)) {
+                if (data62 > 1000 || isNaN(data62)) {
+                  const err163 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -37050,14 +37085,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err161];
+                    vErrors = [err163];
                   } else {
-                    vErrors.push(err161);
+                    vErrors.push(err163);
                   }
                   errors++;
                 }
-                if (data61 < 0 || isNaN(data61)) {
-                  const err162 = {
+                if (data62 < 0 || isNaN(data62)) {
+                  const err164 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -37065,16 +37100,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err162];
+                    vErrors = [err164];
                   } else {
-                    vErrors.push(err162);
+                    vErrors.push(err164);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err163 = {
+            const err165 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -37082,19 +37117,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err163];
+              vErrors = [err165];
             } else {
-              vErrors.push(err163);
+              vErrors.push(err165);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data62 = data3.database;
-          if (data62 && typeof data62 == 'object' && !Array.isArray(data62)) {
-            for (const key12 in data62) {
+          const data63 = data3.database;
+          if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+            for (const key12 in data63) {
               if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err164 = {
+                const err166 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -37102,18 +37137,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err164];
+                  vErrors = [err166];
                 } else {
-                  vErrors.push(err164);
+                  vErrors.push(err166);
                 }
                 errors++;
               }
             }
-            if (data62.northbound !== undefined) {
-              const data63 = data62.northbound;
-              if (Array.isArray(data63)) {
-                if (data63.length > 5) {
-                  const err165 = {
+            if (data63.northbound !== undefined) {
+              const data64 = data63.northbound;
+              if (Array.isArray(data64)) {
+                if (data64.length > 5) {
+                  const err167 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -37121,14 +37156,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err165];
+                    vErrors = [err167];
                   } else {
-                    vErrors.push(err165);
+                    vErrors.push(err167);
                   }
                   errors++;
                 }
-                if (data63.length < 1) {
-                  const err166 = {
+                if (data64.length < 1) {
+                  const err168 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -37136,18 +37171,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err166];
+                    vErrors = [err168];
                   } else {
-                    vErrors.push(err166);
+                    vErrors.push(err168);
                   }
                   errors++;
                 }
-                const len10 = data63.length;
+                const len10 = data64.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data64 = data63[i11];
-                  if (typeof data64 === 'string') {
-                    if (data64.length > 253) {
-                      const err167 = {
+                  const data65 = data64[i11];
+                  if (typeof data65 === 'string') {
+                    if (data65.length > 253) {
+                      const err169 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -37155,14 +37190,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err167];
+                        vErrors = [err169];
                       } else {
-                        vErrors.push(err167);
+                        vErrors.push(err169);
                       }
                       errors++;
                     }
                   } else {
-                    const err168 = {
+                    const err170 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -37170,15 +37205,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err168];
+                      vErrors = [err170];
                     } else {
-                      vErrors.push(err168);
+                      vErrors.push(err170);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err169 = {
+                const err171 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -37186,18 +37221,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err169];
+                  vErrors = [err171];
                 } else {
-                  vErrors.push(err169);
+                  vErrors.push(err171);
                 }
                 errors++;
               }
             }
-            if (data62.southbound !== undefined) {
-              const data65 = data62.southbound;
-              if (Array.isArray(data65)) {
-                if (data65.length > 5) {
-                  const err170 = {
+            if (data63.southbound !== undefined) {
+              const data66 = data63.southbound;
+              if (Array.isArray(data66)) {
+                if (data66.length > 5) {
+                  const err172 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -37205,14 +37240,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err170];
+                    vErrors = [err172];
                   } else {
-                    vErrors.push(err170);
+                    vErrors.push(err172);
                   }
                   errors++;
                 }
-                if (data65.length < 1) {
-                  const err171 = {
+                if (data66.length < 1) {
+                  const err173 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -37220,18 +37255,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err171];
+                    vErrors = [err173];
                   } else {
-                    vErrors.push(err171);
+                    vErrors.push(err173);
                   }
                   errors++;
                 }
-                const len11 = data65.length;
+                const len11 = data66.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data66 = data65[i12];
-                  if (typeof data66 === 'string') {
-                    if (data66.length > 253) {
-                      const err172 = {
+                  const data67 = data66[i12];
+                  if (typeof data67 === 'string') {
+                    if (data67.length > 253) {
+                      const err174 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -37239,14 +37274,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err172];
+                        vErrors = [err174];
                       } else {
-                        vErrors.push(err172);
+                        vErrors.push(err174);
                       }
                       errors++;
                     }
                   } else {
-                    const err173 = {
+                    const err175 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -37254,54 +37289,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err173];
+                      vErrors = [err175];
                     } else {
-                      vErrors.push(err173);
+                      vErrors.push(err175);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err174 = {
+                const err176 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err174];
-                } else {
-                  vErrors.push(err174);
-                }
-                errors++;
-              }
-            }
-            if (data62.tlsSecret !== undefined) {
-              const data67 = data62.tlsSecret;
-              if (typeof data67 === 'string') {
-                if (data67.length > 253) {
-                  const err175 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err175];
-                  } else {
-                    vErrors.push(err175);
-                  }
-                  errors++;
-                }
-              } else {
-                const err176 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err176];
@@ -37311,8 +37312,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data63.tlsSecret !== undefined) {
+              const data68 = data63.tlsSecret;
+              if (typeof data68 === 'string') {
+                if (data68.length > 253) {
+                  const err177 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err177];
+                  } else {
+                    vErrors.push(err177);
+                  }
+                  errors++;
+                }
+              } else {
+                const err178 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err178];
+                } else {
+                  vErrors.push(err178);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err177 = {
+            const err179 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -37320,15 +37355,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err177];
+              vErrors = [err179];
             } else {
-              vErrors.push(err177);
+              vErrors.push(err179);
             }
             errors++;
           }
         }
       } else {
-        const err178 = {
+        const err180 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -37336,17 +37371,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err178];
+          vErrors = [err180];
         } else {
-          vErrors.push(err178);
+          vErrors.push(err180);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data68 = data.status;
-      if (!(data68 && typeof data68 == 'object' && !Array.isArray(data68))) {
-        const err179 = {
+      const data69 = data.status;
+      if (!(data69 && typeof data69 == 'object' && !Array.isArray(data69))) {
+        const err181 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -37354,15 +37389,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err179];
+          vErrors = [err181];
         } else {
-          vErrors.push(err179);
+          vErrors.push(err181);
         }
         errors++;
       }
     }
   } else {
-    const err180 = {
+    const err182 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -37370,9 +37405,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err180];
+      vErrors = [err182];
     } else {
-      vErrors.push(err180);
+      vErrors.push(err182);
     }
     errors++;
   }

@@ -10,6 +10,7 @@ import { dpdkView } from './dpdk.ts';
 import { egressView } from './egress.ts';
 import { encryptionView } from './encryption.ts';
 import { hybridView } from './hybrid.ts';
+import { machinesView } from './machines.ts';
 import { peeringsView } from './peerings.ts';
 import { podsView } from './pods.ts';
 import { policiesView } from './policies.ts';
@@ -23,6 +24,7 @@ const views = [
   encryptionView,
   hybridView,
   podsView,
+  machinesView,
   tenancyView,
   servicesView,
   bgpView,

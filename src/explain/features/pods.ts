@@ -10,6 +10,7 @@ import { candidates, whyUnserved } from '../../topology/addressing/subnet-select
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { conditionOf, idsOf, splitId } from '../causes.ts';
 import type { Fault, FeatureView, KnownCluster } from '../feature-view.ts';
+import { abandonedPodFault } from './machines.ts';
 
 /** The fields are absent for other objects, and for pods without an address of ours. */
 export const podsView: FeatureView<object, { readonly network?: PodNetwork; readonly nextSubnet?: string }> = {
@@ -60,6 +61,8 @@ function podFault(cluster: KnownCluster, key: string): Fault | undefined {
     const message = `${ready.message || 'It is not ready'}. See what it waits for: kubectl -n ${namespace} describe pod ${name}`;
     return { reason: ready.reason || 'NotReady', message };
   }
+  const abandoned = abandonedPodFault(world, pod);
+  if (abandoned) return abandoned;
   if (pod.node === '') {
     const said = conditionOf(cluster, `Pod/${key}`, 'PodScheduled')?.message;
     const message = `No node has been chosen yet${said ? `: ${said.replace(/\.$/, '')}. See` : ':'} kubectl describe pod -n ${namespace} ${name}`;

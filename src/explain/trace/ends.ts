@@ -6,6 +6,7 @@ import { familyOf } from '../../net/address.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import { foreignPodAt } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
+import { presentPodKey } from '../../topology/addressing/ip.ts';
 import { holderOf } from '../../topology/addressing/virtual-ips.ts';
 import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
@@ -32,6 +33,8 @@ export function podAt(world: World<Inputs>, vpc: string, address: string): End |
     for (const claim of world.list(ipsByAddress, subnet, address)) {
       const ip = world.get('IP', claim)?.spec.virtual ? (holderOf(world, claim, address) ?? claim) : claim;
       const { meta, spec, bound } = world.get('IP', ip) ?? {};
+      if (bound && spec?.target?.kind === 'VirtualMachine')
+        return { address, kind: 'Pod', key: presentPodKey(world, world.get('IP', ip)!), ip };
       if (bound && spec?.target?.kind !== 'Gateway')
         return { address, kind: 'Pod', key: `${meta?.namespace}/${spec?.target?.name ?? meta?.name}`, ip };
     }

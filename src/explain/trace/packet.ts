@@ -5,10 +5,10 @@
 
 import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
+import { ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
-import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { borderName, nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
@@ -163,9 +163,7 @@ function podNamed(world: World<Inputs>, namespace: string, name: string, to: str
       : { vpc, end: { address: own, kind: 'Node', key: pod.node } };
   }
   if (world.derive(isForeign, pod.node)) return foreignSender(world, key, pod, to);
-  const ip = world
-    .list(ipsByTarget, targetKey('Pod', namespace, name))
-    .find((each) => world.get('IP', each)?.bound?.uid === pod.meta.uid);
+  const ip = ipOfPod(world, pod.meta) ?? ipMigratingTo(world, pod.meta);
   const vpc = ip === undefined ? undefined : world.get('Subnet', world.get('IP', ip)?.spec.subnet ?? '')?.spec.vpc;
   if (ip === undefined || vpc === undefined)
     return notFound(`Pod ${key} has no network yet: subnetes why pod ${name} -n ${namespace}`);

@@ -96,7 +96,7 @@ function ready(
     return {
       status: 'True',
       reason: 'NotRequested',
-      message: `No selected pod has asked for the interface. Create a NetworkAttachmentDefinition with "type": "subnetes" and "attachment": "${meta.name}", and name it in the pods' annotation k8s.v1.cni.cncf.io/networks.`,
+      message: `No selected pod has asked for the interface. ${requestAdvice(world, meta)}`,
     };
   if (ips.length === 0)
     return {
@@ -112,6 +112,13 @@ function ready(
     reason: 'InForce',
     message: droppingHopOf(world, world.get('Subnet', subnet)?.spec.vpc ?? '', hops),
   };
+}
+
+function requestAdvice(world: World<Inputs>, { namespace, name }: Inputs['NetworkAttachment']['meta']): string {
+  const definition = world.get('NetworkAttachmentDefinition', `${namespace}/${name}`);
+  if (definition && definition.attachment !== name)
+    return `NetworkAttachmentDefinition ${name} describes another network. Give this NetworkAttachment another name, or delete that definition.`;
+  return `With Multus installed, write ${name} in a pod's annotation k8s.v1.cni.cncf.io/networks, or as multus.networkName in a VirtualMachine.`;
 }
 
 const some = (names: readonly string[]): string => `${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`;

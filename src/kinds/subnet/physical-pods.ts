@@ -8,6 +8,7 @@ import { physicalPodsPortName } from '../../model/port-names.ts';
 import { familyOf, formatAddress } from '../../net/address.ts';
 import { asNetwork } from '../../net/text.ts';
 import { balancerGroupsOfPods } from '../../northbound/balancers.ts';
+import { dhcpRows } from '../../northbound/dhcp.ts';
 import { podSwitchName, routerPortName, switchPortName } from '../../northbound/names.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed, undecidedRows } from '../../northbound/observed.ts';
@@ -38,7 +39,6 @@ import { throughTunnels } from '../../topology/encryption/state.ts';
 import { unservedCidrs } from '../../topology/services/cluster-services.ts';
 import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { guardedServices } from '../../topology/services/source-ranges.ts';
-import { dhcpRows } from './dhcp.ts';
 import { localnetPort } from './external.ts';
 import { sourceRangeRows } from './source-ranges.ts';
 

@@ -55,10 +55,18 @@ export interface Container {
   readonly lifecycle?: { readonly postStart?: Probe; readonly preStop?: Probe };
 }
 
+/** The fields of a pod's spec from which the kubelet makes its host name and resolv.conf. */
+export interface PodDns {
+  readonly hostname?: string;
+  readonly subdomain?: string;
+  readonly dnsPolicy?: string;
+  readonly dnsConfig?: { readonly nameservers?: readonly string[]; readonly searches?: readonly string[] };
+}
+
 /** A pod, namespace or node as far as it is read; unknown fields are ignored. */
 export interface CoreObject {
   readonly metadata: ObjectMeta;
-  readonly spec?: {
+  readonly spec?: PodDns & {
     readonly nodeName?: string;
     readonly hostNetwork?: boolean;
     readonly containers?: readonly Container[];

@@ -5,6 +5,7 @@ import type { KubeObject } from '../../kube/resource.ts';
 import { hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { bandwidthAnnotationsOf } from './bandwidth.ts';
 import { type Container, type CoreObject, hugePagesOf, isDevice, podCidrOf, podIPv4Of } from './kubernetes-objects.ts';
+import { macRequestsOf, networksAnnotation } from './multus.ts';
 import { orphanFinalizer } from './stateful-sets.ts';
 import { type LauncherFields, launcherFieldsOf } from './virtual-machines.ts';
 
@@ -35,6 +36,7 @@ export function trimmed(object: KubeObject): KubeObject {
       ordinals: spec?.ordinals,
       containers: containers(spec?.containers),
       initContainers: containers(spec?.initContainers),
+      ...launcher?.spec,
     },
     status: {
       phase: status?.phase,
@@ -55,6 +57,8 @@ function slight(metadata: KubeObject['metadata'], ofLauncher: LauncherFields['an
   const mirror = metadata.annotations?.[mirrorMark];
   const annotations = mirror === undefined ? hybridAnnotationsOf(metadata.annotations) : { [mirrorMark]: mirror };
   const bandwidth = bandwidthAnnotationsOf(metadata.annotations);
+  const macs = macRequestsOf(metadata);
+  const networks = macs.length > 0 && { [networksAnnotation]: JSON.stringify(macs) };
   const owners = metadata.ownerReferences?.filter(({ kind, controller }) => controller || keepers.has(kind)) ?? [];
   return {
     name,
@@ -65,7 +69,9 @@ function slight(metadata: KubeObject['metadata'], ofLauncher: LauncherFields['an
     creationTimestamp,
     deletionTimestamp,
     labels,
-    ...(annotations || bandwidth || ofLauncher ? { annotations: { ...annotations, ...bandwidth, ...ofLauncher } } : {}),
+    ...(annotations || bandwidth || networks || ofLauncher
+      ? { annotations: { ...annotations, ...bandwidth, ...networks, ...ofLauncher } }
+      : {}),
     ...(owners.length === 0 ? {} : { ownerReferences: owners }),
     ...(metadata.finalizers?.includes(orphanFinalizer) ? { finalizers: [orphanFinalizer] } : {}),
   };

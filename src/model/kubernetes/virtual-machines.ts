@@ -1,8 +1,9 @@
 /** Virtual machines of KubeVirt (kubevirt.io/v1), as far as they are read: who runs in a pod, and whether a machine is meant to run. */
 import type { ObjectMeta } from '../../api/index.ts';
 import type { KubeObject } from '../../kube/resource.ts';
+import { unicastMac } from '../../net/mac.ts';
 import { type Meta, metaOf } from '../meta.ts';
-import type { CoreObject } from './kubernetes-objects.ts';
+import type { CoreObject, PodDns } from './kubernetes-objects.ts';
 import { isOrphaning, orphanFinalizer } from './stateful-sets.ts';
 
 /** The machine that a pod runs. */
@@ -17,6 +18,8 @@ export interface VirtualMachineReference {
   readonly arrived?: true;
   /** The container of the guest has exited. A sidecar can keep the pod running for ever. */
   readonly exited?: true;
+  /** What the guest learns by DHCP. */
+  readonly dns: PodDns;
 }
 
 /** The label with which KubeVirt marks the pods that it migrates machines to. */
@@ -33,6 +36,13 @@ const instanceOf = ({ metadata }: CoreObject) =>
     ({ apiVersion, kind }) => kind === 'VirtualMachineInstance' && apiVersion.startsWith('kubevirt.io/'),
   );
 
+const dnsOf = ({ spec: { hostname, subdomain, dnsPolicy, dnsConfig } = {} }: CoreObject): PodDns => ({
+  ...(hostname && { hostname }),
+  ...(subdomain && { subdomain }),
+  ...(dnsPolicy && { dnsPolicy }),
+  ...(dnsConfig && { dnsConfig }),
+});
+
 const hasGuestExited = ({ status }: CoreObject): boolean =>
   status?.containerStatuses?.some(({ name, state }) => name === guestContainer && state?.terminated) === true;
 
@@ -47,6 +57,7 @@ export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | und
   return {
     name: instance.name,
     uid: instance.uid,
+    dns: dnsOf(pod),
     ...(isIncoming ? { incoming: true } : {}),
     ...(isIncoming && runsGuest ? { arrived: true } : {}),
     ...(hasGuestExited(pod) ? { exited: true } : {}),
@@ -56,6 +67,7 @@ export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | und
 /** The fields that are read only of pods that run a machine. */
 export interface LauncherFields {
   readonly annotations?: Readonly<Record<string, string>>;
+  readonly spec: PodDns;
   readonly status?: CoreObject['status'];
 }
 
@@ -64,6 +76,7 @@ export function launcherFieldsOf(pod: CoreObject): LauncherFields | undefined {
   if (!instanceOf(pod)) return undefined;
   const arrival = pod.metadata.annotations?.[arrivalAnnotation];
   return {
+    spec: dnsOf(pod),
     ...(arrival !== undefined && { annotations: { [arrivalAnnotation]: arrival } }),
     ...(hasGuestExited(pod) && {
       status: { containerStatuses: [{ name: guestContainer, state: { terminated: {} } }] },
@@ -78,8 +91,6 @@ export interface VirtualMachineFacts {
   readonly runs: boolean;
   /** The MAC with which the guest sends through eth0 of its pod, if its template names one. */
   readonly mac?: string;
-  /** Those of its other interfaces, if the template names one for each. */
-  readonly otherMacs?: readonly string[];
   /** It is being deleted without what it owns, see {@link isOrphaning}. */
   readonly orphans?: true;
 }
@@ -124,10 +135,11 @@ interface VirtualMachineObject {
 /** Facts of a VirtualMachine. */
 export function virtualMachineFacts(machine: VirtualMachineObject): VirtualMachineFacts {
   const { metadata } = machine;
+  const mac = mainMacOf(machine);
   return {
     meta: metaOf(metadata),
     runs: runs(machine),
-    ...macsOf(machine),
+    ...(mac ? { mac } : {}),
     ...(isOrphaning(metadata) ? { orphans: true } : {}),
   };
 }
@@ -143,19 +155,12 @@ function runs({ spec = {}, status = {} }: VirtualMachineObject): boolean {
   return runStrategy === 'Manual' && status.created === true && !isStopped;
 }
 
-function macsOf({ spec }: VirtualMachineObject): Pick<VirtualMachineFacts, 'mac' | 'otherMacs'> {
+function mainMacOf({ spec }: VirtualMachineObject): string | undefined {
   const { domain, networks = [] } = spec?.template?.spec ?? {};
-  const macOf = ({ name }: { readonly name: string }): string | undefined => {
-    const found = domain?.devices?.interfaces?.find((each) => each.name === name);
-    if (!found || found.masquerade || found.passtBinding || found.binding?.name === 'passt') return undefined;
-    const mac = found.macAddress?.toLowerCase().replaceAll('-', ':') ?? '';
-    return /^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$/.test(mac) && /[1-9a-f]/.test(mac) ? mac : undefined;
-  };
   const main = networks.find(({ pod, multus }) => pod ?? multus?.default);
-  const mac = main && macOf(main);
-  const others = networks.filter((each) => each !== main).map(macOf);
-  const otherMacs = others.filter((each) => each !== undefined);
-  return { ...(mac ? { mac } : {}), ...(others.length > 0 && otherMacs.length === others.length ? { otherMacs } : {}) };
+  const found = domain?.devices?.interfaces?.find(({ name }) => name === main?.name);
+  if (!found || found.masquerade || found.passtBinding || found.binding?.name === 'passt') return undefined;
+  return unicastMac(found.macAddress ?? '');
 }
 
 /** Keeps of a VirtualMachine what its facts are made of, and its identity and version. */

@@ -409,7 +409,11 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
-      dns: { service: { namespace: 'kube-system', name: 'kube-dns' }, retentionSeconds: 3600 },
+      dns: {
+        service: { namespace: 'kube-system', name: 'kube-dns' },
+        clusterDomain: 'cluster.local',
+        retentionSeconds: 3600,
+      },
       bfd: { minRxMilliseconds: 300, minTxMilliseconds: 300, multiplier: 3 },
       mirroring: {
         sessionsPerNamespace: 4,

@@ -162,10 +162,12 @@ export class SandboxRunner {
     pod: string,
     ifName: string,
     configuration: Readonly<Record<string, unknown>>,
+    requests: { readonly MAC?: string; readonly IP?: string } = {},
   ): Promise<CniResult | undefined> {
     const { plugins } = await this.#network;
     const definition = { cniVersion: '1.0.0', name: 'definition', plugins: [{ ...plugins[0]!, ...configuration }] };
-    const attachment = { ...attachmentOf(this.sandbox(namespace, pod)), ifName };
+    const main = attachmentOf(this.sandbox(namespace, pod));
+    const attachment = { ...main, ifName, args: { ...main.args, ...requests } };
     return await callCni(this.#environment, definition, 'ADD', attachment);
   }
 

@@ -71,7 +71,8 @@ print(
         {
             "address": text(address),
             "netmask": text(lease[1]),
-            "router": text(lease[3]),
+            **({"router": text(lease[3])} if 3 in lease else {}),
+            **({"hostname": lease[12].decode(), "domain": lease[15].decode()} if 12 in lease else {}),
             "server": text(lease[54]),
             "mtu": int.from_bytes(lease[26], "big"),
             "routes": routes(lease.get(121, b"")),

@@ -11,7 +11,9 @@ const dhcpClient = fileURLToPath(new URL('dhcp-client.py', import.meta.url));
 export interface Lease {
   readonly address: string;
   readonly netmask: string;
-  readonly router: string;
+  readonly router?: string;
+  readonly hostname?: string;
+  readonly domain?: string;
   readonly server: string;
   readonly mtu: number;
   /** Each as `10.96.0.0/16 10.1.0.1`. */
@@ -28,9 +30,9 @@ request = bytes.fromhex("8035" "0001" "0800" "0604" "0003")
 link.send(b"\\xff" * 6 + mac + request + mac + bytes(4) + mac + bytes(4))
 `;
 
-/** Asks for an address by DHCP from eth0. */
-export async function askForAddress(from: Runner): Promise<Lease> {
-  const { stdout } = await from('/usr/bin/python3', [dhcpClient, 'eth0'], { timeout: 60_000 });
+/** Asks for an address by DHCP from an interface. */
+export async function askForAddress(from: Runner, device = 'eth0'): Promise<Lease> {
+  const { stdout } = await from('/usr/bin/python3', [dhcpClient, device], { timeout: 60_000 });
   return JSON.parse(stdout) as Lease;
 }
 

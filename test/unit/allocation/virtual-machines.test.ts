@@ -9,7 +9,8 @@ import type { Inputs } from '../../../src/model/facts.ts';
 import { trimmed } from '../../../src/model/kubernetes/trim.ts';
 import { trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
 import { parseAddress } from '../../../src/net/address.ts';
-import { machineOf } from '../../../src/topology/addressing/virtual-machines.ts';
+import { macToAdopt, requestedMac } from '../../../src/topology/addressing/requested-macs.ts';
+import { machineOf, retentionNotices } from '../../../src/topology/addressing/virtual-machines.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';
 import { type AnyObject, config, namespace, node, object, subnet, vpc } from '../../support/laws/objects.ts';
 
@@ -166,6 +167,71 @@ describe('the IP of a virtual machine', () => {
       spec: { subnet: 'web', mac: '02:00:00:00:00:ab' },
     });
     assert.equal(mac(withMac({ bridge: {} }), other), derived);
+  });
+
+  const kept = { labels: { [labels.managedBy]: 'controller' }, ownerReferences: [owner('VirtualMachine', 'vm')] };
+  const withSpec = (base: AnyObject, spec: object): AnyObject => ({ ...base, spec: { ...base.spec, ...spec } });
+
+  it('takes a changed macAddress, unless a user has fixed its MAC', () => {
+    const adopted = (existing: AnyObject) => {
+      const { world } = storeOf([...small, launcher('p1', 'n1', 'i1'), withMac({ bridge: {} }), existing]);
+      return macToAdopt(world, world.get('IP', 't/m')!, world.get('Pod', 't/p1')!);
+    };
+    const mac = '02:00:00:00:00:01';
+    assert.equal(adopted(ip()), '02:00:00:00:00:ab');
+    assert.equal(adopted(withSpec(ip({}, kept), { mac })), '02:00:00:00:00:ab');
+    assert.equal(adopted(withSpec(ip(), { mac })), undefined);
+  });
+
+  it('finds the MAC of an additional interface through the NetworkAttachmentDefinition', () => {
+    const requested = (networks: string, config: object) => {
+      const pod = launcher('p1', 'n1', 'i1', { annotations: { 'k8s.v1.cni.cncf.io/networks': networks } });
+      const metadata = { name: 'san', namespace: 't' };
+      const definition = object({
+        kind: 'NetworkAttachmentDefinition',
+        metadata,
+        spec: { config: JSON.stringify(config) },
+      });
+      const { world } = storeOf([...small, trimmed(pod as never) as AnyObject, definition]);
+      return requestedMac(world, world.get('Pod', 't/p1')!, 'net1', 'storage');
+    };
+    const networks = '[null, {"name": "san", "mac": "0200.0000.00AB"}]';
+    const ours = { type: 'subnetes', attachment: 'storage' };
+    assert.equal(requested(networks, ours), '02:00:00:00:00:ab');
+    assert.equal(requested(networks, { plugins: [ours] }), '02:00:00:00:00:ab');
+    assert.equal(requested(networks, { type: 'macvlan' }), undefined);
+    for (const text of ['san', '[', '{}', '[{"name": "san", "mac": 1}]'])
+      assert.equal(requested(text, ours), undefined);
+  });
+
+  it('causes a warning if a stop would release it', () => {
+    const notices = (...objects: readonly AnyObject[]) =>
+      retentionNotices(storeOf([...small, ...objects]).world, 't/m');
+    assert.match(notices(ip({}, kept))[0]!.message, /retain: VirtualMachines/);
+    assert.deepEqual(notices(ip({}, kept), keeps('VirtualMachines')), []);
+    assert.deepEqual(notices(ip()), [], "a user's IP stays");
+  });
+
+  it("tells the guest its pod's DNS settings, unless the Subnet names others", () => {
+    const dns = object({
+      kind: 'Service',
+      metadata: { name: 'kube-dns', namespace: 'kube-system' },
+      spec: { clusterIPs: ['10.96.0.10'], ports: [{ port: 53 }] },
+    });
+    const told = (ofPod: object, dhcp: object = {}) => {
+      const pod = trimmed(withSpec(launcher('p1', 'n1', 'i1'), ofPod) as never) as AnyObject;
+      const web = subnet('web', 'a', ['10.1.0.0/24'], { namespaceSelector: {}, dhcp: { mode: 'Enabled', ...dhcp } });
+      const { rows } = translate(storeOf([...small, web, dns, pod, ip(onFirst)]), 'IP', 't/m').output;
+      const options = rows.find(({ table }) => table === 'DHCP_Options')!.columns.options as Map<string, string>;
+      return `${options.get('dns_server')} ${options.get('domain_search_list')}`;
+    };
+    assert.equal(told({}), '{10.96.0.10} "t.svc.cluster.local,svc.cluster.local,cluster.local"');
+    const dnsConfig = { nameservers: ['192.0.2.53'], searches: ['example.org.', 'a"b'] };
+    assert.equal(told({ dnsPolicy: 'None', dnsConfig }), '{192.0.2.53} "example.org"');
+    assert.equal(
+      told({}, { dnsServers: ['192.0.2.54'], searchDomains: ['example.net'] }),
+      '{192.0.2.54} "example.net"',
+    );
   });
 
   it('is not Ready while the guest sends with another MAC', () => {

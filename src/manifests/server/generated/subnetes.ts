@@ -1144,6 +1144,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         type: 'object',
         properties: {
           service: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+          clusterDomain: { type: 'string' },
           retentionSeconds: { type: 'integer' },
         },
       },

@@ -14,7 +14,7 @@ reports:
     Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
     Programmed: True Programmed
-    Ready: "True NotRequested: No selected pod has asked for the interface. Create a NetworkAttachmentDefinition with \"type\": \"subnetes\" and \"attachment\": \"backup\", and name it in the pods' annotation k8s.v1.cni.cncf.io/networks."
+    Ready: "True NotRequested: No selected pod has asked for the interface. With Multus installed, write backup in a pod's annotation k8s.v1.cni.cncf.io/networks, or as multus.networkName in a VirtualMachine."
     status:
       pods:
         attached: 0

@@ -1,11 +1,11 @@
 /** `DHCP_Options` of a Subnet: one row per family (ovn-nb(5)). Ports refer to them (`Logical_Switch_Port.dhcpv4_options`, `dhcpv6_options`). */
-import type { SubnetSpec } from '../../api/index.ts';
-import { type Family, familyOf, formatAddress } from '../../net/address.ts';
-import { formatCidr, outermost, parseCidr } from '../../net/cidr.ts';
-import { map, type Northbound, row } from '../../northbound/rows.ts';
-import type { Row } from '../../reconcile/output.ts';
-import type { PhysicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
-import type { SubnetFamily, SubnetNetwork } from '../../topology/addressing/subnets.ts';
+import type { SubnetSpec } from '../api/index.ts';
+import { type Family, familyOf, formatAddress } from '../net/address.ts';
+import { type Cidr, formatCidr, outermost, parseCidr } from '../net/cidr.ts';
+import type { Row } from '../reconcile/output.ts';
+import type { PhysicalRouterPort } from '../topology/addressing/physical-subnets.ts';
+import type { SubnetFamily, SubnetNetwork } from '../topology/addressing/subnets.ts';
+import { map, type Northbound, row } from './rows.ts';
 
 /** The port of the Vpc's router on a physical network, where the default route is another router. */
 export interface PhysicalPort extends PhysicalRouterPort {
@@ -22,13 +22,21 @@ export function dhcpRows(
 ): readonly Row[] {
   if (dhcp.mode === 'Disabled') return [];
   return network.families.map((family) => {
-    const options =
-      family.family === 'ipv4'
-        ? version4(dhcp, family, network, physical)
-        : version6(dhcp, physical?.mac ?? network.routerMac);
+    const options = dhcpOptions(dhcp, family, network, physical);
     return row(context, 'DHCP_Options', `Subnet/${network.name}`, family.family, { cidr: family.text, options });
   });
 }
+
+/** The column `options` for one family. */
+export const dhcpOptions = (
+  dhcp: SubnetSpec['dhcp'],
+  family: SubnetFamily,
+  network: SubnetNetwork,
+  physical: PhysicalPort | undefined,
+): ReadonlyMap<string, string> =>
+  family.family === 'ipv4'
+    ? version4(dhcp, family, network, physical)
+    : version6(dhcp, physical?.mac ?? network.routerMac);
 
 function version4(
   dhcp: SubnetSpec['dhcp'],
@@ -51,7 +59,7 @@ function version4(
 }
 
 /** What an option can hold, in bytes. OVN does not check it (lib/actions.c, encode_put_dhcpv4_option). */
-const optionLimit = 255;
+export const optionLimit = 255;
 
 /**
  * Routes through the Vpc's router, as many as the option can hold, the largest ranges first. Clients that know this option ignore `router` (RFC 3442),
@@ -60,14 +68,22 @@ const optionLimit = 255;
 function staticRoutes(ranges: readonly string[], vpcRouter: string, physicalRouter: string): string {
   const cidrs = ranges.flatMap((text) => parseCidr(text) ?? []).filter(({ family }) => family === 'ipv4');
   const sorted = [...outermost(cidrs)].sort((a, b) => a.prefix - b.prefix || Number(a.first - b.first));
-  const routes = [`0.0.0.0/0,${physicalRouter}`];
-  let size = 5;
-  for (const cidr of sorted) {
+  return routesOption([
+    { cidr: parseCidr('0.0.0.0/0')!, nextHop: physicalRouter },
+    ...sorted.map((cidr) => ({ cidr, nextHop: vpcRouter })),
+  ]);
+}
+
+/** `classless_static_route` with the first of these routes, as many as the option can hold. */
+export function routesOption(routes: readonly { readonly cidr: Cidr; readonly nextHop: string }[]): string {
+  const entries: string[] = [];
+  let size = 0;
+  for (const { cidr, nextHop } of routes) {
     size += 5 + Math.ceil(cidr.prefix / 8);
     if (size > optionLimit) break;
-    routes.push(`${formatCidr(cidr)},${vpcRouter}`);
+    entries.push(`${formatCidr(cidr)},${nextHop}`);
   }
-  return `{${routes.join(', ')}}`;
+  return `{${entries.join(', ')}}`;
 }
 
 function version6(dhcp: SubnetSpec['dhcp'], server: string): ReadonlyMap<string, string> {
@@ -86,8 +102,8 @@ function list(servers: readonly string[] | undefined, family: Family): string | 
   return own.length > 0 ? `{${own.join(', ')}}` : undefined;
 }
 
-/** Domains, quoted. They hold letters, digits, dots and hyphens only (schema), so nothing needs escaping. */
-function quoted(domains: readonly string[] | undefined): string | undefined {
+/** Domains, quoted. Those with other characters than letters, digits, dots and hyphens are left out, so nothing needs escaping. */
+export function quoted(domains: readonly string[] | undefined): string | undefined {
   const fine = (domains ?? []).filter((domain) => /^[A-Za-z0-9.-]+$/.test(domain));
   return fine.length > 0 ? `"${fine.join(',')}"` : undefined;
 }

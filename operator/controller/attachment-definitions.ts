@@ -1,0 +1,49 @@
+/** Creates Multus' NetworkAttachmentDefinition for each NetworkAttachment with `provision: OnRequest`. An existing one is never changed. */
+import { apiVersion, labels } from '../../src/api/index.ts';
+import { KubeError } from '../../src/kube/index.ts';
+import { definitionConfig } from '../../src/model/kubernetes/multus.ts';
+import type { Meta } from '../../src/model/meta.ts';
+import { isOnRequest } from '../../src/topology/attachments/attachments.ts';
+import { createIn, Stage, type StageContext } from './stage.ts';
+
+/** A chart may bring its own definition right after the NetworkAttachment, and Helm fails if the object exists by then. */
+const GRACE_MS = 3_000;
+/** The pause between two attempts while Multus is not installed. */
+const RETRY_MS = 30_000;
+
+/** The stage. Kubernetes deletes a definition together with its owner. */
+export function attachmentDefinitionsStage(context: StageContext): Stage {
+  const stage = new Stage('NetworkAttachmentDefinitions', context);
+  return stage.add<Meta | undefined>({
+    kind: 'NetworkAttachment',
+    ask(world, key) {
+      const attachment = world.get('NetworkAttachment', key);
+      if (!attachment || !isOnRequest(attachment) || attachment.meta.deleting) return undefined;
+      if (world.get('Namespace', attachment.meta.namespace)?.deleting) return undefined;
+      return world.get('NetworkAttachmentDefinition', key) ? undefined : attachment.meta;
+    },
+    calls: (owner) => owner !== undefined,
+    async act(key, owner) {
+      if (!owner) return false;
+      const ageMs = Date.now() - Date.parse(owner.created);
+      // The absolute value limits the wait if the API server's clock is ahead.
+      if (Math.abs(ageMs) < GRACE_MS) return stage.again('NetworkAttachment', key, GRACE_MS - ageMs);
+      try {
+        return await createIn(context, 'NetworkAttachmentDefinition', definitionOf(owner));
+      } catch (error) {
+        if (!(error instanceof KubeError && error.notFound)) throw error;
+        return stage.again('NetworkAttachment', key, RETRY_MS);
+      }
+    },
+  });
+}
+
+const definitionOf = ({ name, namespace, uid }: Meta): object => ({
+  metadata: {
+    name,
+    namespace,
+    labels: { [labels.managedBy]: 'controller' },
+    ownerReferences: [{ apiVersion, kind: 'NetworkAttachment', name, uid, controller: true }],
+  },
+  spec: { config: definitionConfig(name) },
+});

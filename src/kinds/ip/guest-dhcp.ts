@@ -1,0 +1,90 @@
+/**
+ * The DHCP options of one interface of a virtual machine. KubeVirt's own DHCP server passes on the pod's resolv.conf, host name and routes. With
+ * the bridge binding either server may answer first, so OVN says the same.
+ */
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import type { PodDns } from '../../model/kubernetes/kubernetes-objects.ts';
+import { type Family, formatAddress } from '../../net/address.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { dhcpOptions, optionLimit, quoted, routesOption } from '../../northbound/dhcp.ts';
+import { map, type Northbound, row } from '../../northbound/rows.ts';
+import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { presentPodKey } from '../../topology/addressing/ip.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
+import type { SubnetFamily, SubnetNetwork } from '../../topology/addressing/subnets.ts';
+import { rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
+import { throughTunnels } from '../../topology/encryption/state.ts';
+import { dnsService } from '../../topology/services/dns-service.ts';
+
+/** The row of each family. A port without a running machine has none, and uses the Subnet's options. */
+export function guestDhcpRows(
+  context: Northbound,
+  world: World<Inputs>,
+  key: string,
+  ip: IPFacts,
+  network: SubnetNetwork,
+): ReadonlyMap<Family, Row> | undefined {
+  const { name, vpc } = network;
+  const machine = network.dhcp && ip.bound && world.get('Pod', presentPodKey(world, ip))?.virtualMachine;
+  if (!machine || vpc === undefined) return undefined;
+  const { dhcp } = world.get('Subnet', name)!.spec;
+  const dnsServers = dhcp.dnsServers ?? nameserversOf(world, machine.dns);
+  const searchDomains = dhcp.searchDomains ?? searchDomainsOf(world, ip.meta.namespace, machine.dns);
+  const port = world.derive(physicalRouterPort, name);
+  const physical = port && { ...port, ranges: rangesIntoVpc(world, vpc, name) };
+  const advertised = physical ? network : { ...network, mtu: throughTunnels(world, network.mtu) };
+  return new Map(
+    network.families.map((family) => {
+      const common = dhcpOptions({ ...dhcp, dnsServers, searchDomains }, family, advertised, physical);
+      const options =
+        family.family === 'ipv6'
+          ? common
+          : map({
+              ...Object.fromEntries(common),
+              hostname: quoted([machine.dns.hostname ?? machine.name]),
+              // Windows takes its search domain from this option.
+              domain_name: quoted(searchDomains.slice(0, 1)),
+              ...(ip.spec.interface !== mainInterface && attachmentRoutes(ip, family)),
+            });
+      return [family.family, row(context, 'DHCP_Options', `IP/${key}`, family.family, { cidr: family.text, options })];
+    }),
+  );
+}
+
+const usesClusterDns = ({ dnsPolicy = 'ClusterFirst' }: PodDns): boolean => dnsPolicy.startsWith('ClusterFirst');
+
+function nameserversOf(world: World<Inputs>, dns: PodDns): readonly string[] {
+  const ofCluster = usesClusterDns(dns) ? world.get('Service', dnsService(world))?.clusterIPs : undefined;
+  return [...new Set([...(ofCluster ?? []), ...(dns.dnsConfig?.nameservers ?? [])])];
+}
+
+/** As many of the pod's search domains as the option can hold. KubeVirt puts that of a subdomain first. */
+function searchDomainsOf(world: World<Inputs>, namespace: string, dns: PodDns): readonly string[] {
+  const cluster = configOf(world)?.spec.dns?.clusterDomain ?? 'cluster.local';
+  const own = `${namespace}.svc.${cluster}`;
+  const ofCluster = [...(dns.subdomain ? [`${dns.subdomain}.${own}`] : []), own, `svc.${cluster}`, cluster];
+  const ofPod = (dns.dnsConfig?.searches ?? []).map((domain) => domain.replace(/\.$/, ''));
+  let size = 0;
+  return [...new Set([...(usesClusterDns(dns) ? ofCluster : []), ...ofPod])].filter((domain) => {
+    size += domain.length + 2;
+    return size <= optionLimit;
+  });
+}
+
+/** An additional interface has only the routes of its NetworkAttachment, and thus no default route unless that asks for one. */
+function attachmentRoutes(
+  { attachment }: IPFacts,
+  { gateway }: SubnetFamily,
+): Readonly<Record<string, string | undefined>> {
+  const routes = (attachment?.routes ?? []).flatMap(({ destination, nextHop = formatAddress(gateway) }) => {
+    const cidr = parseCidr(destination);
+    return cidr?.family === 'ipv4' ? [{ cidr, nextHop }] : [];
+  });
+  return {
+    router: routes.find(({ cidr }) => cidr.prefix === 0)?.nextHop,
+    classless_static_route: routes.length > 0 ? routesOption(routes) : undefined,
+  };
+}

@@ -1,0 +1,70 @@
+/** What is read of Multus: its NetworkAttachmentDefinitions, and the MACs that a pod's annotation requests for them. */
+import type { ObjectMeta } from '../../api/index.ts';
+import { v1Type } from '../../kube/built-in.ts';
+import type { KubeObject } from '../../kube/resource.ts';
+import { unicastMac } from '../../net/mac.ts';
+import { type Meta, metaOf } from '../meta.ts';
+
+export const networksAnnotation = 'k8s.v1.cni.cncf.io/networks';
+
+export const attachmentDefinitions = v1Type(
+  'k8s.cni.cncf.io',
+  'network-attachment-definitions',
+  'NetworkAttachmentDefinition',
+  true,
+);
+
+/** The CNI configuration that gives the interface of a NetworkAttachment. */
+export const definitionConfig = (attachment: string): string =>
+  JSON.stringify({ cniVersion: '1.0.0', type: 'subnetes', attachment });
+
+/** A NetworkAttachmentDefinition. */
+export interface DefinitionFacts {
+  readonly meta: Meta;
+  /** The NetworkAttachment that it names; absent in a definition for another plugin. */
+  readonly attachment?: string;
+}
+
+interface DefinitionObject {
+  readonly metadata: ObjectMeta;
+  readonly spec?: { readonly config?: string };
+}
+
+/** Facts of a NetworkAttachmentDefinition. Its configuration is one plugin, or a list in which Subnetes must be the first. */
+export function definitionFacts({ metadata, spec }: DefinitionObject): DefinitionFacts {
+  const config = fieldsOf(parseJson(spec?.config));
+  const { type, attachment } = Array.isArray(config.plugins) ? fieldsOf(config.plugins[0]) : config;
+  return { meta: metaOf(metadata), ...(type === 'subnetes' && typeof attachment === 'string' && { attachment }) };
+}
+
+/** A MAC that a pod requests for the interface of a NetworkAttachmentDefinition. */
+export interface MacRequest {
+  readonly namespace: string;
+  readonly name: string;
+  readonly mac: string;
+}
+
+/** A pod's requests. Only the annotation's JSON form can have any. KubeVirt writes the `macAddress` of an interface there. */
+export function macRequestsOf(
+  metadata: Pick<KubeObject['metadata'], 'namespace' | 'annotations'>,
+): readonly MacRequest[] {
+  const entries = parseJson(metadata.annotations?.[networksAnnotation]);
+  if (!Array.isArray(entries)) return [];
+  return entries.map(fieldsOf).flatMap((entry) => {
+    const { name } = entry;
+    const namespace = entry.namespace || metadata.namespace;
+    const mac = typeof entry.mac === 'string' ? unicastMac(entry.mac) : undefined;
+    return mac && typeof name === 'string' && typeof namespace === 'string' ? [{ namespace, name, mac }] : [];
+  });
+}
+
+/** Multus itself reports text that is not JSON. */
+function parseJson(text: string | undefined): unknown {
+  try {
+    return text === undefined ? undefined : JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (typeof value === 'object' ? { ...value } : {});
