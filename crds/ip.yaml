@@ -211,7 +211,7 @@ spec:
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more"
                 mac:
                   type: string
-                  description: The MAC address; absent means that the controller chooses one.
+                  description: The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -406,7 +406,7 @@ spec:
                 - rule: "!has(oldSelf.addresses) || (has(self.addresses) && self.addresses == oldSelf.addresses)"
                   fieldPath: .addresses
                   message: "can be added but not changed or removed: create another IP with the other addresses"
-                - rule: "!has(oldSelf.mac) || (has(self.mac) && self.mac == oldSelf.mac)"
+                - rule: "!has(oldSelf.mac) || (has(self.mac) && (self.mac == oldSelf.mac || (has(self.target) && self.target.kind == 'VirtualMachine')))"
                   fieldPath: .mac
                   message: "can be added but not changed or removed: create another IP with the other MAC address"
                 - rule: "!has(oldSelf.node) || (has(self.node) && self.node == oldSelf.node)"

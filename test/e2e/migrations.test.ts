@@ -1,5 +1,6 @@
-import { readEntries } from '../../src/kernel/conntrack/entries.ts';
+// A live migration in the order in which KubeVirt 1.9 does it, with a network namespace for the guest. test/neighbours runs KubeVirt itself.
 import assert from 'node:assert/strict';
+import { readEntries } from '../../src/kernel/conntrack/entries.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type KubeletStandIn, startKubeletStandIn } from '../support/bed/kubelet-stand-in.ts';
 import { reportArrival, startLauncher } from '../support/bed/launcher-pods.ts';

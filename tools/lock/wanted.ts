@@ -115,6 +115,32 @@ export const debianSets = {
     ],
     dependencies: 'all',
   },
+  kubevirt: {
+    suite: 'trixie',
+    dependencies: 'all',
+    packages: [
+      ...[
+        'base-files',
+        'bash',
+        'dash',
+        'coreutils',
+        'util-linux',
+        'mount',
+        'procps',
+        'grep',
+        'iproute2',
+        'nftables',
+        'passt',
+      ],
+      ...['libvirt-daemon', 'libvirt-daemon-log', 'libvirt-daemon-driver-qemu', 'libvirt-clients'],
+      ...['qemu-system-x86', 'qemu-utils'],
+    ],
+  },
+  'kubevirt-guest': {
+    suite: 'bookworm',
+    packages: ['linux-image-cloud-amd64', 'busybox-static'],
+    dependencies: /^linux-image-\d.*64$/,
+  },
   prometheus: { suite: 'bookworm', packages: ['prometheus'] },
 } as const satisfies Readonly<Record<string, DebianSet>>;
 

@@ -1,8 +1,11 @@
 // The programs of other projects that "make test-neighbours" runs together with Subnetes.
+
+import { kubeVirtAndMultus } from './kubevirt/build.ts';
 import { fromConda, type ProgramSource } from './sources.ts';
 
 export const neighbours = {
   argocd: fromConda('argocd', ['argocd']),
+  kubevirt: kubeVirtAndMultus,
 } as const satisfies Readonly<Record<string, ProgramSource>>;
 
 export type NeighbourName = keyof typeof neighbours;

@@ -4886,7 +4886,7 @@ spec:
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more"
                 mac:
                   type: string
-                  description: The MAC address; absent means that the controller chooses one.
+                  description: The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -5081,7 +5081,7 @@ spec:
                 - rule: "!has(oldSelf.addresses) || (has(self.addresses) && self.addresses == oldSelf.addresses)"
                   fieldPath: .addresses
                   message: "can be added but not changed or removed: create another IP with the other addresses"
-                - rule: "!has(oldSelf.mac) || (has(self.mac) && self.mac == oldSelf.mac)"
+                - rule: "!has(oldSelf.mac) || (has(self.mac) && (self.mac == oldSelf.mac || (has(self.target) && self.target.kind == 'VirtualMachine')))"
                   fieldPath: .mac
                   message: "can be added but not changed or removed: create another IP with the other MAC address"
                 - rule: "!has(oldSelf.node) || (has(self.node) && self.node == oldSelf.node)"
@@ -6370,7 +6370,7 @@ spec:
                   maximum: 1000
                 provision:
                   type: string
-                  description: "WithPod: the pod has the interface from the start; OnRequest: it gets the interface when a NetworkAttachmentDefinition of Multus that names this object asks for it."
+                  description: "WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name."
                   default: WithPod
                   enum:
                     - WithPod
@@ -11098,6 +11098,14 @@ spec:
                       required:
                         - namespace
                         - name
+                    clusterDomain:
+                      type: string
+                      description: The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+                      maxLength: 253
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                          message: "is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org"
+                          messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
                       description: How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead.

@@ -919,7 +919,7 @@ const tree93: RuleTree = {
       message: 'can be added but not changed or removed: create another IP with the other addresses',
     },
     {
-      rule: '!has(oldSelf.mac) || (has(self.mac) && self.mac == oldSelf.mac)',
+      rule: "!has(oldSelf.mac) || (has(self.mac) && (self.mac == oldSelf.mac || (has(self.target) && self.target.kind == 'VirtualMachine')))",
       fieldPath: '.mac',
       message: 'can be added but not changed or removed: create another IP with the other MAC address',
     },
@@ -1536,7 +1536,7 @@ const tree149: RuleTree = {
   ],
 };
 const tree150: RuleTree = { items: tree1 };
-const tree151: RuleTree = { fields: { service: tree17 } };
+const tree151: RuleTree = { fields: { service: tree17, clusterDomain: tree57 } };
 const tree152: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree30 } };
 const tree153: RuleTree = {
   rules: [

@@ -1578,7 +1578,7 @@ export interface IPSpec {
    */
   readonly addresses?: readonly string[];
   /**
-   * The MAC address; absent means that the controller chooses one.
+   * The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
    */
   readonly mac?: string;
   /**
@@ -2022,7 +2022,7 @@ export interface NetworkAttachmentSpec {
    */
   readonly priority: number;
   /**
-   * WithPod: the pod has the interface from the start; OnRequest: it gets the interface when a NetworkAttachmentDefinition of Multus that names this object asks for it. Default: "WithPod".
+   * WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name. Default: "WithPod".
    */
   readonly provision: 'WithPod' | 'OnRequest';
   /**
@@ -3785,6 +3785,10 @@ export interface NetworkConfigDns {
    * The Service of the DNS server. Default: {"namespace":"kube-system","name":"kube-dns"}.
    */
   readonly service: ServiceName;
+  /**
+   * The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+   */
+  readonly clusterDomain?: string;
   /**
    * How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead. Default: 3600.
    */
