@@ -15,7 +15,8 @@ export const miniSearch = {
         .replace(/(?<=.[^s])s$/, ''),
   },
   searchOptions: {
-    fuzzy: 0.2,
+    // Allows one typo from six letters on. With more, "Multus" would find "multi".
+    fuzzy: 0.09,
     prefix: true,
     boost: { title: 4, text: 2, titles: 1 },
     boostDocument: (id: string, _term: string, stored?: Record<string, unknown>): number => {
