@@ -123,6 +123,9 @@ export interface BGPPeerProps {
 
 /** BGP sessions between nodes and routers, in which the nodes announce addresses of the cluster and learn routes for their Vpcs. */
 export class BGPPeer extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'BGPPeer';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

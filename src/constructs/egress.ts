@@ -50,6 +50,9 @@ export interface EgressProps {
 
 /** Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets. */
 export class Egress extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'Egress';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -64,6 +64,9 @@ export interface FlowExportProps {
 
 /** Reports to collectors which flows the nodes forward between pods, and to and from them, or what policies decide about them. */
 export class FlowExport extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'FlowExport';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

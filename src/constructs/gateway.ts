@@ -119,6 +119,9 @@ export interface GatewayProps {
 
 /** Connects a Vpc to an External Subnet through one active node, with others on standby. */
 export class Gateway extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'Gateway';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -182,6 +182,9 @@ export interface IPProps {
 
 /** The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc. */
 export class IP extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'IP';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -60,6 +60,9 @@ export interface LoadBalancerIPPoolProps {
 
 /** A pool of external addresses for Services of type LoadBalancer: of an External Subnet, where a Gateway serves them, or ranges that routers outside send to the nodes. */
 export class LoadBalancerIPPool extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'LoadBalancerIPPool';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

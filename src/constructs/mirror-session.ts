@@ -107,6 +107,9 @@ export interface MirrorSessionProps {
 
 /** Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time. */
 export class MirrorSession extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'MirrorSession';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -92,6 +92,9 @@ export interface NetworkAttachmentProps {
 
 /** Gives selected pods of its namespace an additional network interface, or a device as eth0. */
 export class NetworkAttachment extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'NetworkAttachment';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -229,6 +229,9 @@ export interface NetworkConfigProps {
 
 /** The installation's settings; there is one, named default. */
 export class NetworkConfig extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'NetworkConfig';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -1,10 +1,12 @@
 /**
  * What the generated constructs have in common: a name without a hash, references given as constructs, and a check at synthesis.
  */
-import { ApiObject, type ApiObjectMetadata, type GroupVersionKind } from 'cdk8s';
+import { ApiObject, type ApiObjectMetadata, type GroupVersionKind, Lazy } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { type KindName, kinds } from '../api/generated/kinds.ts';
 import { violations } from '../api/validate.ts';
+import { warnOfEqualNames } from './equal-names.ts';
+import { validateOnce } from './synthesis.ts';
 
 /** A Subnetes resource in a cdk8s chart. */
 export abstract class NetworkResource extends ApiObject {
@@ -23,9 +25,8 @@ export abstract class NetworkResource extends ApiObject {
     super(scope, id, { ...type, metadata: { name: id, ...props.metadata }, ...spec });
     for (const resource of referenced) this.addDependency(resource);
     // `cdk8s synth` and `app.synth()` refuse what the API server would refuse, in the same words.
-    this.node.addValidation({
-      validate: () => violations(type.kind, this.toJson()).map(({ path, message }) => `${path} ${message}`),
-    });
+    validateOnce(this, () => violations(type.kind, this.toJson()).map(({ path, message }) => `${path} ${message}`));
+    warnOfEqualNames(this);
   }
 }
 
@@ -36,7 +37,7 @@ function withNames(value: unknown, referenced: Set<ApiObject>): unknown {
     return value.name;
   }
   if (Array.isArray(value)) return value.map((item) => withNames(item, referenced));
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object' || value === null || value instanceof Lazy) return value;
   // A reference to a resource of a namespace, such as a SecurityGroup, has the namespace beside it.
   const namespace = Object.values(value).find(isNamespaced)?.metadata.namespace;
   const named = Object.entries(value).map(([key, item]) => [key, withNames(item, referenced)]);

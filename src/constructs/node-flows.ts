@@ -29,6 +29,9 @@ export interface NodeFlowsProps {
 
 /** The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows. */
 export class NodeFlows extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'NodeFlows';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -43,6 +43,9 @@ export interface NodeKeyProps {
 
 /** The public keys with which other nodes encrypt to one node, written by the controller. */
 export class NodeKey extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'NodeKey';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -39,6 +39,9 @@ export interface NodeNamesProps {
 
 /** The addresses that pods of one node received in DNS answers for the domain names in policies, written by the node's agent. */
 export class NodeNames extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'NodeNames';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -140,6 +140,9 @@ export interface NodeNetworkProps {
 
 /** One node's settings and its state as its agent reports it. It has the Node's name. */
 export class NodeNetwork extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'NodeNetwork';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

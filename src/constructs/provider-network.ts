@@ -55,6 +55,9 @@ export interface ProviderNetworkProps {
 
 /** A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge. */
 export class ProviderNetwork extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'ProviderNetwork';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

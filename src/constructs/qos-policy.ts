@@ -111,6 +111,9 @@ export interface QoSPolicyProps {
 
 /** Limits what each selected pod sends and receives, and marks what it sends. */
 export class QoSPolicy extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'QoSPolicy';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -59,6 +59,9 @@ export interface RemoteClusterProps {
 
 /** Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster. */
 export class RemoteCluster extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'RemoteCluster';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -95,6 +95,9 @@ export interface SecurityGroupProps {
 
 /** Interfaces of pods that accept only the traffic that the rules allow. Rules of other groups can name the group, in any namespace. NetworkPolicies add to it: a packet passes if either allows it. */
 export class SecurityGroup extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'SecurityGroup';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

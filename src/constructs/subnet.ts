@@ -326,6 +326,9 @@ export interface SubnetProps {
 
 /** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
 export class Subnet extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'Subnet';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

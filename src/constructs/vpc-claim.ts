@@ -143,6 +143,9 @@ export interface VpcClaimProps {
 
 /** A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods. */
 export class VpcClaim extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'VpcClaim';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -43,6 +43,9 @@ export interface VpcPeeringProps {
 
 /** Connects two Vpcs, of one cluster or of two: their pods reach each other. */
 export class VpcPeering extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'VpcPeering';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -123,6 +123,9 @@ export interface VpcProps {
 
 /** An isolated network with its own router; two Vpcs may use the same addresses. */
 export class Vpc extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: 'Vpc';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless `metadata.name` is given

@@ -2,7 +2,7 @@
  * JSON Schema → typed cdk8s constructs: one class for each kind, whose references accept the construct that they name.
  */
 import type { KindSchema } from './json-schema.ts';
-import { referencedKinds, writtenTypes } from './types.ts';
+import { referencedKinds, writtenTypeNames, writtenTypes } from './types.ts';
 
 /** The text of src/constructs/<kind>.ts. */
 export async function constructSource(kind: KindSchema, all: readonly KindSchema[]): Promise<string> {
@@ -33,6 +33,9 @@ export interface ${kind.kind}Props {
 
 /** ${kind.schema.description ?? ''} */
 export class ${kind.kind} extends NetworkResource {
+  /** The literal type lets the compiler refuse a reference to a construct of another kind. */
+  declare readonly kind: '${kind.kind}';
+
   /**
    * @param scope the chart that it belongs to
    * @param id unique in the scope; also the resource's name unless \`metadata.name\` is given
@@ -46,8 +49,18 @@ export class ${kind.kind} extends NetworkResource {
 
 /** The text of src/constructs/index.ts. */
 export function constructIndex(kinds: readonly KindSchema[]): string {
-  const lines = kinds.map(
-    ({ kind, file }) => `export { ${kind}, type ${kind}Props, type ${kind}SpecProps } from './${file}.ts';`,
-  );
-  return `/** Typed cdk8s constructs of every kind. */\n${lines.join('\n')}\n`;
+  // Several kinds declare equal interfaces of one name, and the index exports the first.
+  const exported = new Set<string>();
+  const fresh = (names: readonly string[]): string => {
+    const unseen = names.filter((name) => !exported.has(name));
+    for (const name of unseen) exported.add(name);
+    return unseen.map((name) => `type ${name}`).join(', ');
+  };
+  const lines = kinds.map((schema) => {
+    const { kind, file } = schema;
+    return `export { ${kind}, type ${kind}Props, ${fresh(writtenTypeNames(schema).own)} } from './${file}.ts';`;
+  });
+  const shared = new Set(kinds.flatMap((schema) => writtenTypeNames(schema).shared));
+  lines.push(`export type { ${[...shared].join(', ')} } from '../api/generated/types.ts';`);
+  return `/** Typed cdk8s constructs of every kind. */\n\n${lines.join('\n')}\n`;
 }

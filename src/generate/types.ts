@@ -61,6 +61,17 @@ export async function writtenTypes(
   return { text, shared: [...sharedTitles].filter((title) => new RegExp(`\\b${title}\\b`).test(text)) };
 }
 
+/** The names of the interfaces in a kind's spec: those that {@link writtenTypes} declares, and those that all kinds share. */
+export function writtenTypeNames(kind: KindSchema): Readonly<Record<'own' | 'shared', readonly string[]>> {
+  const interfaces = new Map<string, JsonSchema>();
+  titled(kind.spec, interfaces);
+  const titles = [...interfaces.keys()];
+  return {
+    own: titles.filter((title) => !sharedTitles.has(title)).map((title) => `${title}${writtenSuffix}`),
+    shared: titles.filter((title) => sharedTitles.has(title)),
+  };
+}
+
 /** The kinds that a spec refers to by name. */
 export function referencedKinds(schema: JsonSchema): ReadonlySet<string> {
   const found = new Set<string>();

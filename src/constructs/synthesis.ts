@@ -1,0 +1,58 @@
+/** Runs checks when a cdk8s App is synthesized, and prints their warnings. */
+import type { App } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { getOrCreate } from '../store/get-or-create.ts';
+
+interface AppState {
+  /** Identifies the call of `synth()` or `synthYaml()` that is running. */
+  synthesis: symbol | undefined;
+  readonly printed: Set<string>;
+}
+
+const states = new WeakMap<IConstruct, AppState>();
+
+const stateOf = ({ node: { root } }: IConstruct): AppState => getOrCreate(states, root, () => observe(root));
+
+/** cdk8s has no hook for the start and the end of a synthesis, so this wraps the two methods of one App. */
+function observe(app: IConstruct & Partial<Pick<App, 'synth' | 'synthYaml'>>): AppState {
+  const state: AppState = { synthesis: undefined, printed: new Set() };
+  for (const name of ['synth', 'synthYaml'] as const) {
+    const original = app[name];
+    if (!original) continue;
+    const value = (...args: readonly unknown[]): unknown => {
+      state.synthesis = Symbol(name);
+      try {
+        return Reflect.apply(original, app, args);
+      } finally {
+        state.synthesis = undefined;
+      }
+    };
+    Object.defineProperty(app, name, { value, writable: true, configurable: true });
+  }
+  return state;
+}
+
+/**
+ * Adds a validation that runs once in each synthesis. cdk8s itself validates the whole App again for every chart that it writes, so an
+ * ordinary validation would make the time grow with the square of the number of charts.
+ */
+export function validateOnce(construct: IConstruct, validate: () => string[]): void {
+  const state = stateOf(construct);
+  let passedIn: symbol | undefined;
+  construct.node.addValidation({
+    validate() {
+      if (passedIn !== undefined && passedIn === state.synthesis) return [];
+      const errors = validate();
+      passedIn = errors.length === 0 ? state.synthesis : undefined;
+      return errors;
+    },
+  });
+}
+
+/** Prints a warning to the standard error, once for each App. Many programs print their manifests to the standard output. */
+export function warn(construct: IConstruct, message: string): void {
+  const { printed } = stateOf(construct);
+  const line = `subnetes: warning: [${construct.node.path}] ${message}`;
+  if (!printed.has(line)) console.warn(line);
+  printed.add(line);
+}
