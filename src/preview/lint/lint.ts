@@ -8,7 +8,7 @@ import { keyOf } from '../../model/meta.ts';
 import { tooLargeMessage } from '../../model/policies/policy-size.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
-import { simulate } from '../simulation.ts';
+import { type Simulation, simulate } from '../simulation.ts';
 import { surroundings } from '../surroundings.ts';
 import { policyFindings } from './cluster-policy-findings.ts';
 import { conditionFindings, firstCauses } from './condition-findings.ts';
@@ -22,7 +22,17 @@ import { servingFindings } from './serving.ts';
 export { fieldFindings, type LintFinding };
 
 /** Checks the objects of some files together. */
-export function lint(files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] {
+export const lint = (files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] =>
+  examine(files, tick).findings;
+
+/** The findings of {@link lint}, and the simulation of the objects that the API server would accept. */
+export interface Examination {
+  readonly findings: readonly LintFinding[];
+  readonly simulation: Simulation;
+}
+
+/** Does the work of {@link lint}, for callers that add checks of their own. */
+export function examine(files: readonly ManifestFile[], tick?: Tick): Examination {
   const documents = files.flatMap((file) => file.documents);
   const step = paced(tick);
   const checked = documents.map((document) => {
@@ -32,12 +42,14 @@ export function lint(files: readonly ManifestFile[], tick?: Tick): readonly Lint
   });
   const sound = checked.flatMap(({ document, isSound }) => (isSound ? [document] : []));
   const unsound = new Set(checked.flatMap(({ document, isSound }) => (isSound ? [] : [document.object.metadata.name])));
-  return [
+  const together = conflicts(sound, unsound, tick);
+  const findings = [
     ...files.flatMap(textFindings),
     ...checked.flatMap(({ findings }) => findings),
     ...duplicates(documents),
-    ...conflicts(sound, unsound, tick),
+    ...together.findings,
   ].sort(byPlace);
+  return { findings, simulation: together.simulation };
 }
 
 /** What is wrong with the text of a file. */
@@ -73,11 +85,7 @@ function duplicates(documents: readonly ManifestDocument[]): readonly LintFindin
  * What the controller would report when all these objects are applied together.
  * @param unsound names of the objects that the API server would refuse: that others miss them is no mistake of its own
  */
-function conflicts(
-  documents: readonly ManifestDocument[],
-  unsound: ReadonlySet<string>,
-  tick?: Tick,
-): readonly LintFinding[] {
+function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<string>, tick?: Tick): Examination {
   const present = documents.map(({ object }) => object);
   const around = surroundings(present);
   const simulation = simulate([...present, ...around], undefined, tick);
@@ -127,7 +135,8 @@ function conflicts(
   const lost = new Set<string | undefined>(
     misses.flatMap(({ field, object }) => (field === 'metadata.namespace' ? [object] : [])),
   );
-  return [...[...causes, ...served, ...policies].filter(({ object }) => !lost.has(object)), ...misses];
+  const findings = [...[...causes, ...served, ...policies].filter(({ object }) => !lost.has(object)), ...misses];
+  return { findings, simulation };
 }
 
 function sizeFindings(world: World<Inputs>, object: ManifestObject) {
