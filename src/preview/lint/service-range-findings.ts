@@ -3,7 +3,7 @@
 import { nameOf, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import {
@@ -29,13 +29,14 @@ export function serviceRangeFindings(world: World<Inputs>, object: ManifestObjec
   const certain = serviceRange(world, kind, key);
   if (certain) return finding(certain.index, serviceRangeMessage(certain));
   if (configOf(world)?.spec.serviceCidrs?.length) return [];
-  const subnets = world
-    .all('Subnet')
-    .flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? [])
-    .flatMap((text) => parseCidr(text) ?? []);
+  const subnets = (): readonly Cidr[] =>
+    world
+      .all('Subnet')
+      .flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? [])
+      .flatMap((text) => parseCidr(text) ?? []);
   const likely = egressRanges(world, kind, key).ranges.find(({ cidr }) => {
     const range = parseCidr(cidr);
-    return range && isInside(range, usualRanges) && !subnets.some((subnet) => overlaps(subnet, range));
+    return range && isInside(range, usualRanges) && !subnets().some((subnet) => overlaps(subnet, range));
   });
   if (!likely) return [];
   const { index, cidr } = likely;
