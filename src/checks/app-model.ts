@@ -1,0 +1,109 @@
+/** Everything that the checks and the assertions know of an App: its objects, and stand-ins for what is deployed in another way. */
+import type { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import type { IPSpec, LabelSelector } from '../api/index.ts';
+import { ownKind } from '../manifests/complete.ts';
+import type { ManifestDocument, ManifestObject } from '../manifests/documents.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import { fieldFindings, type LintFinding } from '../preview/lint/lint.ts';
+import { labelsFor } from '../preview/plan/reach-probes.ts';
+import { type AppObject, examplePod, namespaceOf, objectsOf, type Workload, workloadsOf } from './app-objects.ts';
+import { assumedNetwork } from './assumed-network.ts';
+import { settingsOf } from './settings.ts';
+
+export interface AppModel {
+  /** The objects that the API server would accept. */
+  readonly objects: readonly AppObject[];
+  readonly refused: readonly AppObject[];
+  /** The workloads of each namespace. */
+  readonly workloads: ReadonlyMap<string, readonly Workload[]>;
+  readonly tiers: readonly TierModel[];
+  readonly assumed: readonly ManifestObject[];
+}
+
+/** A tier of the patterns. */
+export interface TierModel {
+  readonly construct: IConstruct;
+  readonly namespace: string;
+  readonly selector: LabelSelector;
+  /** The IPs of the tier that have a target. */
+  readonly addresses: readonly { readonly ip: ApiObject; readonly target: NonNullable<IPSpec['target']> }[];
+}
+
+/** A mistake in one construct. */
+export interface AppFinding extends Pick<LintFinding, 'severity' | 'code' | 'message'> {
+  readonly construct: IConstruct;
+}
+
+/** An object as `lint` reads it. The line of each finding is the `index`, which leads back to the construct. */
+export const documentOf = (object: ManifestObject, index = 0): ManifestDocument => ({
+  object,
+  written: object,
+  place: () => ({ file: '', line: index, column: 0 }),
+  scalar: () => undefined,
+});
+
+export function modelOf(app: IConstruct): AppModel {
+  const objects: AppObject[] = [];
+  const refused: AppObject[] = [];
+  for (const entry of objectsOf(app)) {
+    const error = fieldFindings(documentOf(entry.object)).find(({ severity }) => severity === 'error');
+    if (error && !entry.construct) throw new Error(`existingManifests: ${error.object}: ${error.message}`);
+    (error ? refused : objects).push(entry);
+  }
+  const known = { objects, workloads: workloadsOf(objects), tiers: tiersOf(app, objects) };
+  const manifests = objects.map(({ object }) => object);
+  const assumed = [...assumedNetwork(manifests, settingsOf(app).existing), ...assumedPods(known)];
+  return { ...known, refused, assumed };
+}
+
+function tiersOf(app: IConstruct, objects: readonly AppObject[]): readonly TierModel[] {
+  const byConstruct = new Map(objects.map(({ construct, object }) => [construct, object]));
+  return [...settingsOf(app).tiers].flatMap(([group, ips]) => {
+    const object = byConstruct.get(group);
+    if (!object?.spec?.podSelector) return [];
+    const addresses = ips.flatMap((ip) => {
+      const target = byConstruct.get(ip)?.spec?.target as IPSpec['target'];
+      return target ? { ip, target } : [];
+    });
+    return {
+      construct: group.node.scope!,
+      namespace: namespaceOf(object),
+      selector: object.spec.podSelector,
+      addresses,
+    };
+  });
+}
+
+/** The workload that has a pod or virtual machine of this name. The pods of other kinds have random names. */
+export const workloadNamed = (
+  workloads: readonly Workload[],
+  { kind, name }: NonNullable<IPSpec['target']>,
+): Workload | undefined =>
+  workloads.find(({ object }) =>
+    object.kind === 'StatefulSet'
+      ? kind === 'Pod' && /^(.*)-\d+$/.exec(name)?.[1] === object.metadata.name
+      : object.kind === kind && object.metadata.name === name,
+  );
+
+/** A pod for each workload that the preview does not expand, each SecurityGroup without a workload, and each other target of a tier's IP. */
+function assumedPods({
+  objects,
+  workloads,
+  tiers,
+}: Pick<AppModel, 'objects' | 'workloads' | 'tiers'>): readonly ManifestObject[] {
+  const pods = [...workloads.values()].flat().flatMap((each) => (each.isPreviewed ? [] : each.pods));
+  for (const { object } of objects) {
+    const selector = ownKind(object) === 'SecurityGroup' ? (object.spec?.podSelector as LabelSelector) : undefined;
+    const namespace = namespaceOf(object);
+    if (selector && !workloads.get(namespace)?.some(({ labels }) => selects(selector, labels)))
+      pods.push(examplePod(namespace, `${object.metadata.name}.member`, labelsFor(selector)));
+  }
+  for (const { namespace, selector, addresses } of tiers) {
+    const names = new Set(addresses.flatMap(({ target }) => (target.kind === 'Pod' ? target.name : [])));
+    for (const { metadata } of workloads.get(namespace)?.flatMap((each) => each.pods) ?? [])
+      names.delete(metadata.name);
+    for (const name of names) pods.push(examplePod(namespace, name, labelsFor(selector)));
+  }
+  return pods;
+}

@@ -1,0 +1,89 @@
+/** Reads the Kubernetes objects of a cdk8s App, and the pods that its workloads would create. */
+import { readFileSync } from 'node:fs';
+import { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { groupOf, nameOf, placed, podsOf, sourceKind, templateOf } from '../manifests/complete.ts';
+import { type ManifestObject, readManifest } from '../manifests/documents.ts';
+import { decodedClientSide } from '../manifests/server/decode.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import { settingsOf } from './settings.ts';
+
+/** An object with the construct that defines it. An object of the cluster has no construct. */
+export interface AppObject {
+  readonly object: ManifestObject;
+  readonly construct?: ApiObject;
+}
+
+/** A Pod, or an object that creates pods. */
+export interface Workload extends AppObject {
+  readonly namespace: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** At least one pod. */
+  readonly pods: readonly ManifestObject[];
+  /** Whether the preview creates these pods by itself. */
+  readonly isPreviewed: boolean;
+}
+
+/** The objects of the App, after those of the existing manifests that the App does not replace. */
+export function objectsOf(app: IConstruct): readonly AppObject[] {
+  const own = app.node
+    .findAll()
+    .filter(ApiObject.isApiObject)
+    .map((construct) => ({ construct, object: decodedClientSide(construct.toJson() as ManifestObject) }));
+  const idOf = (object: ManifestObject): string => `${groupOf(object)} ${nameOf(object)}`;
+  const existing = new Map([...settingsOf(app).manifests].flatMap(readObjects).map((each) => [idOf(each), each]));
+  for (const { object } of own) existing.delete(idOf(object));
+  return [...[...existing.values()].map((object) => ({ object })), ...own];
+}
+
+function readObjects(file: string): readonly ManifestObject[] {
+  let text: string;
+  try {
+    text = readFileSync(file, 'utf8');
+  } catch (cause) {
+    throw new Error(`existingManifests: cannot read the file ${file}: ${(cause as Error).message}`, { cause });
+  }
+  const { documents, unreadable } = readManifest(file, text);
+  const [mistake] = unreadable;
+  if (mistake) throw new Error(`existingManifests: line ${mistake.place.line} of ${file} ${mistake.message}`);
+  return documents.map(({ object }) => object);
+}
+
+/** The namespace in which kubectl creates an object. */
+export const namespaceOf = (object: ManifestObject): string => placed(object).metadata.namespace ?? 'default';
+
+/** A Pod that only has a name and labels. */
+export const examplePod = (namespace: string, name: string, labels: Workload['labels']): ManifestObject => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, namespace, labels },
+  spec: { containers: [{ name: 'main', image: 'example' }] },
+});
+
+type PodTemplate = NonNullable<ReturnType<typeof templateOf>>;
+
+/** The template of a workload's pods, also of a CronJob or a VirtualMachine. A Pod is its own template. */
+export function podTemplateOf(object: ManifestObject): PodTemplate | undefined {
+  if (sourceKind(object) === 'Pod') return object;
+  if (sourceKind(object) === 'VirtualMachine') return object.spec?.template as PodTemplate | undefined;
+  if (object.kind !== 'CronJob' || groupOf(object) !== 'batch') return templateOf(object);
+  return (object.spec?.jobTemplate as ManifestObject | undefined)?.spec?.template as PodTemplate | undefined;
+}
+
+/** The workloads of each namespace, apart from those that use the node's network. */
+export function workloadsOf(objects: readonly AppObject[]): ReadonlyMap<string, readonly Workload[]> {
+  const found = new Map<string, Workload[]>();
+  for (const entry of objects) {
+    const { object } = entry;
+    const template = podTemplateOf(object);
+    if (!template || template.spec?.hostNetwork) continue;
+    const namespace = namespaceOf(object);
+    const labels = template.metadata?.labels ?? {};
+    const previewed = template === object ? [object] : podsOf(object);
+    const isPreviewed = previewed.length > 0;
+    const name = `${object.metadata.name}.${object.kind.toLowerCase()}`;
+    const pods = isPreviewed ? previewed : [examplePod(namespace, name, labels)];
+    getOrCreate(found, namespace, () => []).push({ ...entry, namespace, labels, pods, isPreviewed });
+  }
+  return found;
+}

@@ -1,0 +1,144 @@
+/**
+ * Stand-ins for the network admin's objects that an App only names. Without them the preview would stop at the missing reference, and
+ * would check nothing behind it. A stand-in permits everything, so that it causes no finding of its own.
+ */
+import { apiVersion, classLabel, type GatewaySpec, type IPSpec, type VpcClassSpec } from '../api/index.ts';
+import { nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { type Address, bitsOf, type Family, formatAddress, parseAddress } from '../net/address.ts';
+import { type Cidr, formatCidr, parseCidr } from '../net/cidr.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import { namespaceOf } from './app-objects.ts';
+
+const assumedName = 'assumed';
+
+/** Parts of the ranges that are reserved for benchmarks (RFC 2544, RFC 5180) and for future use, which tenants hardly have. */
+const externalSupply: Readonly<Record<Family, string>> = { ipv4: '198.18.0.0/15', ipv6: '2001:2::/48' };
+const claimSupply = '244.0.0.0/8';
+
+const resource = (kind: string, name: string, spec: NonNullable<ManifestObject['spec']>): ManifestObject => ({
+  apiVersion,
+  kind,
+  metadata: { name },
+  spec,
+});
+
+/**
+ * The stand-ins for an App's objects, which the API server must accept.
+ * @param existing the ids of the objects that the program says the cluster has
+ */
+export function assumedNetwork(
+  objects: readonly ManifestObject[],
+  existing: ReadonlySet<string>,
+): readonly ManifestObject[] {
+  const present = new Set(objects.filter(sourceKind).map(nameOf));
+  const missing = (kind: string): readonly string[] =>
+    [...existing].filter((id) => id.startsWith(`${kind}/`) && !present.has(id)).map((id) => id.slice(kind.length + 1));
+  const forClaims = classesAndNamespaces(objects);
+  const users = externalUsers([...objects, ...forClaims]);
+  const claims = objects.filter((each) => ownKind(each) === 'VpcClaim').length;
+  const subnets = [...missing('Subnet'), assumedName]
+    .filter((name) => users.has(name))
+    .map((name, index) => externalSubnet(name, index, users.get(name)!, claims));
+  const providers = [...missing('ProviderNetwork'), ...(subnets.length > 0 ? [assumedName] : [])];
+  return [
+    ...forClaims,
+    ...subnets,
+    ...providers.map((name, index) =>
+      resource('ProviderNetwork', name, { uplinks: [{ interface: `assumed${index}` }] }),
+    ),
+    // The preview has its own stand-in for the default Vpc.
+    ...missing('Vpc').flatMap((name) => (name === 'default' ? [] : resource('Vpc', name, {}))),
+  ];
+}
+
+/** A team that writes a VpcClaim owns neither its Namespace nor the VpcClass. If only one class is known, the claim gets that class. */
+function classesAndNamespaces(objects: readonly ManifestObject[]): readonly ManifestObject[] {
+  const ofKind = (kind: string): readonly ManifestObject[] => objects.filter((each) => sourceKind(each) === kind);
+  const classes = ofKind('VpcClass').map(({ metadata }) => metadata.name);
+  const onlyClass = classes.length === 1 ? classes[0] : undefined;
+  const namespaces = new Map(ofKind('Namespace').map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
+  const floating = ofKind('IP').filter(({ spec }) => spec?.floating);
+  const externalOf = new Map(floating.map((ip) => [namespaceOf(ip), String(ip.spec?.subnet)]));
+  const assumed = new Map<string, ManifestObject>();
+  for (const namespace of new Set(ofKind('VpcClaim').map(namespaceOf))) {
+    const external = externalOf.get(namespace);
+    const labels = namespaces.get(namespace) ?? { [classLabel]: onlyClass ?? external ?? assumedName };
+    if (!namespaces.has(namespace))
+      assumed.set(namespace, { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } });
+    const name = labels[classLabel];
+    if (name === undefined || classes.includes(name)) continue;
+    if (external !== undefined || !assumed.has(`VpcClass/${name}`))
+      assumed.set(`VpcClass/${name}`, generousClass(name, external ?? assumedName));
+  }
+  return [...assumed.values()];
+}
+
+const generousClass = (name: string, external: string): ManifestObject =>
+  resource('VpcClass', name, {
+    ranges: [{ cidr: claimSupply, prefixLength: 22 }],
+    ownRanges: ['0.0.0.0/1', '128.0.0.0/2', '192.0.0.0/3', '2000::/3', 'fc00::/7'],
+    limits: { claims: 16, subnets: 256, ipv4Addresses: 2 ** 24, peerings: 256 },
+    gateway: { external: { subnet: external } },
+  });
+
+/** For each External Subnet, the addresses that each of its users asks for. */
+function externalUsers(objects: readonly ManifestObject[]): ReadonlyMap<string, readonly (readonly string[])[]> {
+  const users = new Map<string, (readonly string[])[]>();
+  for (const object of objects) {
+    const { subnet, addresses = [] } = externalUse(object) ?? {};
+    if (subnet !== undefined) getOrCreate(users, subnet, () => []).push(addresses);
+  }
+  return users;
+}
+
+/** The External Subnet that a Gateway, a VpcClass or a floating IP uses, with the addresses that its spec names. */
+export function externalUse(object: ManifestObject): Partial<Pick<IPSpec, 'subnet' | 'addresses'>> | undefined {
+  const spec: unknown = object.spec;
+  switch (ownKind(object)) {
+    case 'Gateway':
+      return (spec as GatewaySpec).external;
+    case 'VpcClass':
+      return (spec as VpcClassSpec).gateway?.external;
+    case 'IP':
+      return (spec as IPSpec).floating ? (spec as IPSpec) : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function externalSubnet(
+  name: string,
+  index: number,
+  users: readonly (readonly string[])[],
+  claims: number,
+): ManifestObject {
+  const named = users.flat().flatMap((text) => parseAddress(text) ?? []);
+  const families = (['ipv4', 'ipv6'] as const).map((family) => {
+    const own = named.filter((address) => address.family === family);
+    const count = own.length + users.length + claims;
+    const madeUp = { family, value: parseCidr(externalSupply[family])!.first + BigInt(index * 4096 + 2) };
+    const cidr = smallestRange(own.length > 0 ? own : [madeUp], count);
+    const taken = new Set(own.map(({ value }) => value));
+    let router = cidr.first + 1n;
+    while (taken.has(router)) router++;
+    return { cidr: formatCidr(cidr), router: formatAddress({ family, value: router }) };
+  });
+  return resource('Subnet', name, {
+    type: 'External',
+    physical: { providerNetwork: assumedName, vlan: index + 1 },
+    cidrs: families.map(({ cidr }) => cidr),
+    gateways: families.map(({ router }) => router),
+    allowedNamespaces: { from: 'All' },
+  });
+}
+
+/** The smallest range that has these host addresses, and room for `count` hosts and a router. A larger one might overlap a tenant. */
+function smallestRange(addresses: readonly Address[], count: number): Cidr {
+  const first = addresses[0]!;
+  for (let length = bitsOf(first.family) - (first.family === 'ipv4' ? 3 : 8); ; length--) {
+    const cidr = parseCidr(`${formatAddress(first)}/${length}`)!;
+    const hasAll = addresses.every(({ value }) => cidr.first < value && value < cidr.last);
+    if (length === 0 || (hasAll && cidr.last - cidr.first > BigInt(count + 1))) return cidr;
+  }
+}

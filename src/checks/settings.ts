@@ -1,0 +1,30 @@
+/** What a program and its patterns have told the checks about one cdk8s App. */
+import type { IConstruct } from 'constructs';
+import type { IP, SecurityGroup } from '../constructs/index.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+
+export interface CheckSettings {
+  isEnabled: boolean;
+  isStrict: boolean;
+  /** The objects that the cluster has and the App does not, as `Kind/name` or `Kind/namespace/name`. */
+  readonly existing: Set<string>;
+  /** The files that describe such objects. */
+  readonly manifests: Set<string>;
+  /** The codes of the findings that are ignored in a construct and its children. */
+  readonly ignored: Map<IConstruct, Set<string>>;
+  /** The SecurityGroup of each tier, with the tier's fixed and floating addresses. */
+  readonly tiers: Map<SecurityGroup, IP[]>;
+}
+
+const settings = new WeakMap<IConstruct, CheckSettings>();
+
+/** The settings of the App that a construct belongs to. */
+export const settingsOf = ({ node: { root } }: IConstruct): CheckSettings =>
+  getOrCreate(settings, root, () => ({
+    isEnabled: false,
+    isStrict: false,
+    existing: new Set(),
+    manifests: new Set(),
+    ignored: new Map(),
+    tiers: new Map(),
+  }));

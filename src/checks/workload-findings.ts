@@ -1,0 +1,101 @@
+/** Mistakes between an App's network and its workloads: pods without a tier or with two, and selectors and addresses without pods. */
+import type { LabelSelector } from '../api/index.ts';
+import { nameOf, ownKind } from '../manifests/complete.ts';
+import { selects } from '../model/kubernetes/selector.ts';
+import type { Simulation } from '../preview/simulation.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import { candidates, servingNamespace } from '../topology/addressing/subnet-selection.ts';
+import { type AppFinding, type AppModel, type TierModel, workloadNamed } from './app-model.ts';
+import { namespaceOf, type Workload } from './app-objects.ts';
+import { placeOf } from './routes.ts';
+
+export function workloadFindings(model: AppModel, simulation: Simulation): readonly AppFinding[] {
+  const tiers = new Map<string, TierModel[]>();
+  for (const tier of model.tiers) getOrCreate(tiers, tier.namespace, () => []).push(tier);
+  return [
+    ...[...model.workloads.values()].flat().flatMap((workload) => {
+      const own = tiers.get(workload.namespace);
+      return own ? tierMembership(simulation, workload, own) : withoutSubnet(simulation, workload);
+    }),
+    ...emptySelectors(model),
+    ...model.tiers.flatMap((tier) => wrongTargets(tier, model.workloads.get(tier.namespace) ?? [])),
+  ];
+}
+
+const podsText = ({ object, labels }: Workload): string =>
+  `the pods of ${nameOf(object)} (labels ${JSON.stringify(labels)})`;
+
+/** Whether a workload's pods get an address from a Subnet other than a default one. */
+function hasOwnSubnet({ world }: Simulation, { namespace, pods }: Workload): boolean {
+  const key = `${namespace}/${pods[0]!.metadata.name}`;
+  const pod = world.get('Pod', key);
+  const subnet = placeOf(world, key)?.subnet ?? (pod && candidates(world, pod)[0]);
+  return subnet !== undefined && !world.get('Subnet', subnet)?.spec.default;
+}
+
+function tierMembership(
+  simulation: Simulation,
+  workload: Workload,
+  tiers: readonly TierModel[],
+): readonly AppFinding[] {
+  const { construct, labels } = workload;
+  const own = tiers.filter(({ selector }) => selects(selector, labels));
+  if (!construct || own.length === 1) return [];
+  if (own.length > 1) {
+    const paths = own.map((tier) => tier.construct.node.path).join(' and ');
+    const message = `The tiers ${paths} select ${podsText(workload)}, but a pod can be in only one tier. Change the labels, or the option pods of a tier.`;
+    return [{ construct, severity: 'error', code: 'PodInTwoTiers', message }];
+  }
+  // A plain Subnet beside the tiers may serve the pods.
+  if (hasOwnSubnet(simulation, workload)) return [];
+  const message = `No tier selects ${podsText(workload)}, so they would never start. Add the workload to a tier, or add a tier with pods: 'others'.`;
+  return [{ construct, severity: 'error', code: 'PodWithoutSubnet', message }];
+}
+
+function withoutSubnet(simulation: Simulation, workload: Workload): readonly AppFinding[] {
+  const { world } = simulation;
+  const { construct, namespace } = workload;
+  const vpc = world
+    .derive(servingNamespace, namespace)
+    .map((name) => world.get('Subnet', name)?.spec.vpc)
+    .find((name) => name !== 'default');
+  if (!construct || vpc === undefined || hasOwnSubnet(simulation, workload)) return [];
+  const message = `Namespace ${namespace} uses Vpc ${vpc}, but no Subnet serves ${podsText(workload)}. They would start in the default Vpc, or not at all. Change the labels, or add a Subnet for them.`;
+  return [{ construct, severity: 'error', code: 'PodWithoutSubnet', message }];
+}
+
+/** An App without any workload in a namespace leaves them to another tool, so an empty selector means nothing there. */
+function emptySelectors({ objects, workloads }: AppModel): readonly AppFinding[] {
+  const withoutNamespace = (workloads.get('default') ?? []).filter(({ object }) => !object.metadata.namespace);
+  return objects.flatMap(({ object, construct }): readonly AppFinding[] => {
+    const selector = object.spec?.podSelector as LabelSelector | undefined;
+    if (!construct || !selector || !['SecurityGroup', 'QoSPolicy', 'MirrorSession'].includes(ownKind(object) ?? ''))
+      return [];
+    const namespace = namespaceOf(object);
+    const isSelected = ({ labels }: Workload): boolean => selects(selector, labels);
+    const neighbours = workloads.get(namespace) ?? [];
+    // A selector that needs no label, such as that of the tier for all other pods, may well stay empty.
+    if (selects(selector, {}) || neighbours.some(isSelected)) return [];
+    const stray = withoutNamespace.find(isSelected)?.construct;
+    if (!stray && neighbours.length === 0) return [];
+    const advice = stray
+      ? `${stray.node.path} has these labels but no namespace, so its pods would start in the default Vpc. Set its metadata.namespace to ${namespace}.`
+      : "Correct the labels. If another tool deploys the pods, call ignoreFinding(construct, 'NoMatchingPods').";
+    const message = `${nameOf(object)} selects no pod of this App with ${JSON.stringify(selector)}. ${advice}`;
+    return [{ construct, severity: stray ? 'error' : 'warning', code: 'NoMatchingPods', message }];
+  });
+}
+
+function wrongTargets({ selector, addresses }: TierModel, workloads: readonly Workload[]): readonly AppFinding[] {
+  return addresses.flatMap(({ ip: construct, target }): readonly AppFinding[] => {
+    const workload = workloadNamed(workloads, target);
+    const title = `${target.kind} ${target.name}`;
+    if (workload && !selects(selector, workload.labels)) {
+      const message = `${title} is not in the tier that has this address. Add the address to the tier that selects ${podsText(workload)}.`;
+      return [{ construct, severity: 'error', code: 'TargetInOtherTier', message }];
+    }
+    if (workload || !workloads.some(({ labels }) => selects(selector, labels))) return [];
+    const message = `No workload of this App creates ${title}. Name a Pod, a VirtualMachine, or a pod of a StatefulSet such as db-0. The pods of a Deployment have random names.`;
+    return [{ construct, severity: 'warning', code: 'TargetNotFound', message }];
+  });
+}

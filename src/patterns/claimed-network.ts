@@ -1,0 +1,80 @@
+/** The network of a team that may only write objects in its own namespace. */
+import type { Construct } from 'constructs';
+import { checkOptions, isPlainObject } from '../checks/options.ts';
+import { VpcClaim } from '../constructs/index.ts';
+import { compare } from '../model/precedence.ts';
+import { ClaimedTier, type ClaimedTierOptions } from './claimed-tier.ts';
+import { ExternalNetwork } from './external-network.ts';
+import { lazy } from './lazy.ts';
+import { at, refuse, shown } from './mistakes.ts';
+import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
+
+/** The options of a {@link ClaimedNetwork}. */
+export interface ClaimedNetworkProps extends NetworkBaseProps {
+  /** The external network to which the VpcClass connects the claim's Gateway. Only floating addresses need this option. */
+  readonly gateway?: ExternalNetwork;
+}
+
+/** The VpcClaim of another team. */
+export interface ClaimName {
+  /** The namespace of the claim. */
+  readonly namespace: string;
+  /** The name of the claim. */
+  readonly name: string;
+  /** The claim's `metadata.uid`. Set it to agree again after the other team has recreated its claim. */
+  readonly uid?: string;
+}
+
+/** A network with tiers that consists only of objects in the team's namespace. The network admin must have given that namespace a VpcClass. */
+export class ClaimedNetwork extends NetworkBase {
+  /** The network's VpcClaim. */
+  readonly claim: VpcClaim;
+  readonly #external: string | undefined;
+  readonly #peers = new Map<string, ClaimName>();
+
+  /** Creates the VpcClaim, and enables the checks of the App. */
+  constructor(scope: Construct, id: string, props: ClaimedNetworkProps = {}) {
+    super(scope, id, props, ['gateway']);
+    const { gateway } = props;
+    if (gateway !== undefined && !(gateway instanceof ExternalNetwork))
+      refuse(this, `The option gateway takes ExternalNetwork.fromName('campus'), but is ${shown(gateway)}.`);
+    this.#external = gateway?._use(this);
+    this.claim = new VpcClaim(this, 'VpcClaim', {
+      metadata: { name: this.name, namespace: this.namespaceName },
+      spec: {
+        subnets: lazy(() => sortedByName(this.tiers.map((tier) => tier._entry()))),
+        peers: lazy(() => sortedByName([...this.#peers.values()])),
+      },
+    });
+  }
+
+  /** The tiers, in the order in which they were added. */
+  get tiers(): readonly ClaimedTier[] {
+    return this.node.children.filter((child) => child instanceof ClaimedTier);
+  }
+
+  /** Adds a tier, which accepts no connection at first. */
+  addTier(name: string, options: ClaimedTierOptions): ClaimedTier {
+    const tier = new ClaimedTier(this, name, options, this.#external);
+    // The claim follows the SecurityGroup in the output, so that no pod starts before its tier is closed.
+    this.claim.addDependency(tier.securityGroup);
+    return tier;
+  }
+
+  /** Agrees to a peering. A ClaimedNetwork of this App agrees too, and another team must name this claim in its own. The tiers stay closed. */
+  peerWith(other: ClaimedNetwork | ClaimName): void {
+    if (other instanceof ClaimedNetwork) {
+      this.peerWith({ namespace: other.namespaceName, name: other.name });
+      other.peerWith({ namespace: this.namespaceName, name: this.name });
+      return;
+    }
+    if (!isPlainObject(other))
+      refuse(this, `peerWith takes a ClaimedNetwork or { namespace, name } of a VpcClaim, but got ${shown(other)}.`);
+    checkOptions(at(this, 'peerWith'), other, ['namespace', 'name', 'uid']);
+    this.#peers.set(`${other.namespace}/${other.name}`, { ...other });
+  }
+}
+
+/** An empty list becomes undefined, so that its field is left out. */
+const sortedByName = <T extends { readonly name: string }>(list: T[]): readonly T[] | undefined =>
+  list.length === 0 ? undefined : list.sort((a, b) => compare(a.name, b.name));

@@ -1,0 +1,118 @@
+/** Collects the connections that a tier accepts, and turns them into the ingress rules of its SecurityGroup. */
+import type { IConstruct } from 'constructs';
+import { enableChecks } from '../checks/index.ts';
+import { listOf } from '../checks/options.ts';
+import { SecurityGroup, type SecurityGroupRuleProps } from '../constructs/index.ts';
+import { compare } from '../model/precedence.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import { refuse, shown } from './mistakes.ts';
+import { Peer, type PeerSpec } from './peer.ts';
+import { Port } from './port.ts';
+
+/** A tier, or a construct of your own that passes on the `connections` of a tier. */
+export interface Connectable {
+  /** The connections that the tier accepts. */
+  readonly connections: Connections;
+}
+
+/** How many peers, and how many ports, the API server accepts in one rule. */
+const MAX_RULE_ENTRIES = 16;
+
+/** The connections that the pods of a tier accept. Replies are always allowed. */
+export class Connections {
+  readonly #tier: IConstruct;
+  readonly #group: PeerSpec;
+  /** The peers of each port, both by their text. An undefined peer stands for every source. */
+  readonly #allowed = new Map<string, { readonly port: Port; readonly peers: Map<string, PeerSpec | undefined> }>();
+
+  /** @internal */
+  constructor(tier: IConstruct, group: PeerSpec) {
+    this.#tier = tier;
+    this.#group = group;
+  }
+
+  /** Accepts connections from a tier, a {@link Peer} or the members of a SecurityGroup. A tier of another network needs a peering too. */
+  allowFrom(source: Connectable | Peer | SecurityGroup, ports: Port | readonly Port[]): void;
+  allowFrom(source: Connectable | Peer | SecurityGroup, ...ports: readonly (Port | readonly Port[])[]): void {
+    this.#allow(this.#peerOf(source), ports.flat());
+  }
+
+  /** Lets this tier connect to another tier. It has the same effect as `allowFrom` on the other tier. */
+  allowTo(target: Connectable, ports: Port | readonly Port[]): void;
+  allowTo(target: Connectable, ...ports: readonly (Port | readonly Port[])[]): void {
+    if (!(target?.connections instanceof Connections))
+      refuse(
+        this.#tier,
+        `allowTo takes a tier, but got ${shown(target)}. To reach hosts outside, set the tier's option egress.`,
+      );
+    target.connections.#allow(this.#group, ports.flat());
+  }
+
+  /** Lets the pods of this tier connect to each other, as the members of a database cluster must. */
+  allowInternally(ports: Port | readonly Port[]): void;
+  allowInternally(...ports: readonly (Port | readonly Port[])[]): void {
+    this.#allow(this.#group, ports.flat());
+  }
+
+  #peerOf(source: Connectable | Peer | SecurityGroup): PeerSpec | undefined {
+    if (source instanceof SecurityGroup)
+      return { namespace: source.metadata.namespace ?? 'default', group: source.name };
+    if (source instanceof Peer) {
+      const peer = source._spec;
+      if (peer && 'group' in peer)
+        enableChecks(this.#tier, { existing: [`SecurityGroup/${peer.namespace}/${peer.group}`] });
+      return peer;
+    }
+    if (source?.connections instanceof Connections) return source.connections.#group;
+    return refuse(
+      this.#tier,
+      `allowFrom takes a tier, a SecurityGroup, Peer.any() or Peer.cidr('192.0.2.0/24'), but got ${shown(source)}. For a workload or a network, pass its tier.`,
+    );
+  }
+
+  #allow(peer: PeerSpec | undefined, ports: readonly Port[]): void {
+    if (ports.length === 0 || !ports.every((port) => port instanceof Port))
+      refuse(
+        this.#tier,
+        `A connection needs a port such as Port.tcp(443) or Port.allTraffic(), but got ${shown(ports)}.`,
+      );
+    for (const port of ports) {
+      const { peers } = getOrCreate(this.#allowed, String(port), () => ({ port, peers: new Map() }));
+      peers.set(peer ? JSON.stringify(peer) : '', peer);
+    }
+  }
+
+  /** @internal The rules, whatever the order of the calls. Ports with the same peers share a rule, because a group has at most 32 rules. */
+  _rules(): readonly SecurityGroupRuleProps[] {
+    const shared = new Map<string, { readonly peers: readonly PeerSpec[]; readonly ports: Port[] }>();
+    for (const { port, peers: all } of sortedValues(this.#allowed)) {
+      const peers = all.has('') ? [] : sortedValues(all).flatMap(listOf<PeerSpec>);
+      getOrCreate(shared, JSON.stringify([peers, port._spec === undefined]), () => ({ peers, ports: [] })).ports.push(
+        port,
+      );
+    }
+    return [...shared.values()].flatMap((entry) =>
+      chunks(entry.ports).flatMap((ports) => chunks(entry.peers).map((peers, index) => ruleOf(ports, peers, index))),
+    );
+  }
+}
+
+const sortedValues = <T>(map: ReadonlyMap<string, T>): readonly T[] =>
+  [...map].sort(([a], [b]) => compare(a, b)).map(([, value]) => value);
+
+/** Splits a list into parts that fit into a rule. An empty list has one empty part. */
+const chunks = <T>(list: readonly T[]): readonly (readonly T[])[] =>
+  Array.from({ length: Math.max(1, Math.ceil(list.length / MAX_RULE_ENTRIES)) }, (_, index) =>
+    list.slice(index * MAX_RULE_ENTRIES, (index + 1) * MAX_RULE_ENTRIES),
+  );
+
+/** A rule is named after its first port, for example `tcp-443`. */
+function ruleOf(ports: readonly Port[], peers: readonly PeerSpec[], index: number): SecurityGroupRuleProps {
+  const specs = ports.flatMap((port) => port._spec ?? []);
+  const name = String(ports[0]).toLowerCase().replace(' ', '-');
+  return {
+    name: index === 0 ? name : `${name}-part-${index + 1}`,
+    ...(peers.length > 0 && { peers }),
+    ...(specs.length > 0 && { ports: specs }),
+  };
+}

@@ -1,0 +1,36 @@
+/** References to the physical networks on which Gateways and floating addresses live. */
+import type { IConstruct } from 'constructs';
+import { enableChecks } from '../checks/index.ts';
+import { Subnet } from '../constructs/index.ts';
+import { shown } from './mistakes.ts';
+
+/** A physical network, which the network admin describes in a Subnet of type External. */
+export class ExternalNetwork {
+  readonly #name: string;
+  readonly #isExisting: boolean;
+
+  private constructor(name: string, isExisting: boolean) {
+    this.#name = name;
+    this.#isExisting = isExisting;
+  }
+
+  /** An External Subnet that the cluster already has. The checks assume that it exists, and that it permits what the App asks for. */
+  static fromName(name: string): ExternalNetwork {
+    if (typeof name !== 'string' || !/^[-a-z0-9]+$/.test(name))
+      throw new Error(`ExternalNetwork.fromName takes the name of a Subnet, such as 'campus', but got ${shown(name)}.`);
+    return new ExternalNetwork(name, true);
+  }
+
+  /** An External Subnet that this App defines. */
+  static fromSubnet(subnet: Subnet): ExternalNetwork {
+    if (!(subnet instanceof Subnet))
+      throw new Error(`ExternalNetwork.fromSubnet takes a Subnet construct, but got ${shown(subnet)}.`);
+    return new ExternalNetwork(subnet.name, false);
+  }
+
+  /** @internal Returns the name for a reference in this scope. */
+  _use(scope: IConstruct): string {
+    if (this.#isExisting) enableChecks(scope, { existing: [`Subnet/${this.#name}`] });
+    return this.#name;
+  }
+}

@@ -1,0 +1,34 @@
+/** The option `gateway` of a Network. */
+import type { IConstruct } from 'constructs';
+import { checkOptions, isPlainObject, listOf } from '../checks/options.ts';
+import type { GatewayPlacementProps, GatewaySpecProps, OutsideQoSProps } from '../constructs/index.ts';
+import { ExternalNetwork } from './external-network.ts';
+import { at, refuse, shown } from './mistakes.ts';
+
+/** The details of a network's Gateway. */
+export interface GatewayOptions {
+  /** The physical network to which the Gateway connects. */
+  readonly external: ExternalNetwork;
+  /** The Gateway's addresses. Tiers leave with the first address of each family. Default: the cluster allocates one of each family. */
+  readonly addresses?: readonly string[];
+  /** The nodes that may carry the traffic. Default: any two nodes. */
+  readonly placement?: GatewayPlacementProps;
+  /** Rate limits for the sum of all traffic through the Gateway. Default: none. */
+  readonly qos?: OutsideQoSProps;
+}
+
+/** @internal */
+export function gatewaySpec(
+  network: IConstruct,
+  option: ExternalNetwork | GatewayOptions,
+): Omit<GatewaySpecProps, 'vpc'> {
+  const options = (isPlainObject(option) ? option : { external: option }) as GatewayOptions;
+  checkOptions(at(network, 'The option gateway'), options, ['external', 'addresses', 'placement', 'qos']);
+  const { external, addresses, ...rest } = options;
+  if (!(external instanceof ExternalNetwork))
+    refuse(
+      network,
+      `A gateway needs ExternalNetwork.fromName('campus') or ExternalNetwork.fromSubnet(subnet), but got ${shown(external)}.`,
+    );
+  return { ...rest, external: { subnet: external._use(network), ...(addresses && { addresses: listOf(addresses) }) } };
+}

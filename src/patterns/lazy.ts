@@ -1,0 +1,5 @@
+/** Fields of a spec that later calls of a program still change. */
+import { Lazy } from 'cdk8s';
+
+/** A value that cdk8s computes at synthesis. It leaves the field out if the value is undefined. */
+export const lazy = <T>(produce: () => T | undefined): T => Lazy.any({ produce }) as T;

@@ -1,0 +1,22 @@
+/** Errors that name the construct in which a program made a mistake. */
+import { inspect } from 'node:util';
+import { Construct, type IConstruct } from 'constructs';
+
+/** The beginning of a message about a construct, in the form that cdk8s uses. */
+export const at = (construct: IConstruct, text: string): string => `[${construct.node.path}] ${text}`;
+
+export function refuse(construct: IConstruct, message: string): never {
+  throw new Error(at(construct, message));
+}
+
+/** A wrong argument as it appears in a message. */
+export const shown = (value: unknown): string =>
+  Construct.isConstruct(value)
+    ? `the construct ${value.node.path}`
+    : inspect(value, { depth: 1, breakLength: Infinity });
+
+/** Throws unless an option is absent or has one of these values. */
+export function checkChoice<T>(construct: IConstruct, option: string, value: T, choices: readonly T[]): void {
+  if (value !== undefined && !choices.includes(value))
+    refuse(construct, `The option ${option} must be one of ${choices.map(shown).join(', ')}, but is ${shown(value)}.`);
+}

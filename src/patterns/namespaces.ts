@@ -1,0 +1,58 @@
+/** The namespaces of an App's networks. Each has one network, and its Namespace precedes its objects in the output. */
+import { ApiObject, Chart } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+import { systemNamespace } from '../api/group.ts';
+import { validateOnce } from '../constructs/synthesis.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import { refuse } from './mistakes.ts';
+
+/** For each App, the network of each namespace. */
+const networks = new WeakMap<IConstruct, Map<string, IConstruct>>();
+
+/** Records that a network serves a namespace, and throws if it may not. */
+export function serveNamespace(network: IConstruct, namespace: string): void {
+  if (namespace === 'kube-system' || namespace === systemNamespace)
+    refuse(network, `The pods of ${namespace} must stay in the default Vpc. Choose another namespace.`);
+  const app = network.node.root;
+  const served = getOrCreate(networks, app, () => {
+    validateOnce(app, () => {
+      putNamespacesFirst(app);
+      return [];
+    });
+    return new Map();
+  });
+  const other = getOrCreate(served, namespace, () => network);
+  if (other !== network)
+    refuse(
+      network,
+      `The network ${other.node.path} already serves namespace ${namespace}, and all pods of a namespace are in one Vpc. Give each network its own name and namespace.`,
+    );
+}
+
+/** `kubectl apply` fails on an object whose Namespace comes later, and a program often creates its workloads before their network. */
+function putNamespacesFirst(app: IConstruct): void {
+  const objects = app.node.findAll().filter(ApiObject.isApiObject);
+  const members = new Map<string | undefined, ApiObject[]>();
+  for (const object of objects)
+    getOrCreate(members, object.kind === 'Namespace' ? object.name : object.metadata.namespace, () => []).push(object);
+  for (const name of networks.get(app)!.keys()) {
+    const all = members.get(name) ?? [];
+    const namespace = all.find(({ kind }) => kind === 'Namespace');
+    if (!namespace) continue;
+    const inChart = all.filter(({ chart }) => chart === namespace.chart);
+    // cdk8s resolves every dependency again for each chart, so none is added without need.
+    if (inChart[0] !== namespace)
+      for (const object of inChart) if (!dependsOn(namespace, object)) object.addDependency(namespace);
+    for (const chart of new Set(all.map((object) => object.chart)))
+      if (!dependsOn(namespace.chart, chart)) chart.addDependency(namespace.chart);
+  }
+}
+
+/** Whether a construct is the other one or must follow it. The opposite dependency would then make a cycle. */
+function dependsOn(construct: IConstruct, other: IConstruct): boolean {
+  const reached = new Set([construct]);
+  for (const each of reached)
+    for (const child of each.node.findAll())
+      for (const next of [child, ...child.node.dependencies]) reached.add(Chart.isChart(other) ? Chart.of(next) : next);
+  return reached.has(other);
+}

@@ -1,0 +1,134 @@
+/** The network of one tenant, as the network admin writes it. */
+import { ApiObject } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { defaultName, defaultSubnetLabel } from '../api/group.ts';
+import { enableChecks } from '../checks/index.ts';
+import { checkOptions, listOf } from '../checks/options.ts';
+import { Gateway, type ServiceName, Vpc, VpcPeering } from '../constructs/index.ts';
+import { formatCidr, overlaps } from '../net/cidr.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+import type { ExternalNetwork } from './external-network.ts';
+import { type GatewayOptions, gatewaySpec } from './gateway.ts';
+import { at, refuse, shown } from './mistakes.ts';
+import { checkedName, joinedName } from './names.ts';
+import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
+import { apiObjectOf } from './pod-selection.ts';
+import { RangePlan } from './ranges.ts';
+import { Tier, type TierContext, type TierOptions } from './tier.ts';
+
+/** The options of a {@link Network}. */
+export interface NetworkProps extends NetworkBaseProps {
+  /** The range that the tiers share, such as `'10.20.0.0/16'`, or one range of each family. A change moves the tiers that have no `cidr`. */
+  readonly cidr: string | readonly string[];
+  /** The size of a tier's IPv4 range. An IPv6 range is a /64. A change moves the tiers that have no `cidr`. Default: 24. */
+  readonly tierPrefixLength?: number;
+  /** Creates a Gateway, for tiers with `egress: true` and for floating addresses. Default: no Gateway. */
+  readonly gateway?: ExternalNetwork | GatewayOptions;
+  /** Whether the network creates a Namespace that is given by name. If not, give it the label `subnetes.io/default-subnet: never` yourself. Default: true. */
+  readonly createNamespace?: boolean;
+  /** The cluster's DNS Service, which every pod may use. Default: `kube-dns` in `kube-system`. */
+  readonly dnsService?: ServiceName;
+  /** Further Services of the cluster that every pod may use, such as `{ namespace: 'default', name: 'kubernetes' }`. Default: none. */
+  readonly clusterServices?: readonly ServiceName[];
+}
+
+const usualDnsService: ServiceName = { namespace: 'kube-system', name: 'kube-dns' };
+
+/** A private Vpc for the pods of one namespace, divided into tiers. Applying it needs the permissions of the network admin. */
+export class Network extends NetworkBase {
+  /** The network's Vpc. */
+  readonly vpc: Vpc;
+  /** The network's Gateway, if the option `gateway` is set. */
+  readonly gateway: Gateway | undefined;
+  /** The Namespace that the network created or was given. It is undefined with `createNamespace: false`. */
+  readonly namespace: ApiObject | undefined;
+  /** The ranges that the tiers share. */
+  readonly cidrs: readonly string[];
+  readonly #context: TierContext;
+  /** The peerings, by the name of the other Vpc. */
+  readonly #peerings = new Map<string, VpcPeering>();
+
+  /** Creates the Namespace, the Vpc and the Gateway, and enables the checks of the App. */
+  constructor(scope: Construct, id: string, props: NetworkProps) {
+    super(scope, id, props, [
+      'cidr',
+      'tierPrefixLength',
+      'gateway',
+      'createNamespace',
+      'dnsService',
+      'clusterServices',
+    ]);
+    if (this.name === defaultName) refuse(this, "The cluster's own Vpc has the name default. Choose another name.");
+    const plan = new RangePlan(this, props.cidr, props.tierPrefixLength);
+    this.cidrs = plan.cidrs.map(formatCidr);
+    this.namespace =
+      apiObjectOf(props.namespace) ?? (props.createNamespace === false ? undefined : this.#newNamespace());
+    this.namespace?.metadata.addLabel(defaultSubnetLabel, 'never');
+    const metadata = { name: this.name };
+    this.vpc = new Vpc(this, 'Vpc', { metadata, spec: { clusterServices: this.#clusterServices(props) } });
+    const spec = props.gateway === undefined ? undefined : { ...gatewaySpec(this, props.gateway), vpc: this.name };
+    this.gateway = spec && new Gateway(this, 'Gateway', { metadata, spec });
+    this.#context = { plan, gateway: this.gateway, external: spec?.external.subnet as string | undefined };
+  }
+
+  /** The tiers, in the order in which they were added. */
+  get tiers(): readonly Tier[] {
+    return this.node.children.filter((child) => child instanceof Tier);
+  }
+
+  /** Adds a tier, which accepts no connection at first. Its range depends on its own name and options, and never on other tiers. */
+  addTier(name: string, options: TierOptions): Tier {
+    return new Tier(this, name, options, this.#context);
+  }
+
+  /** Creates routes in both directions to another Network, a Vpc construct, or an existing Vpc by its name. The tiers stay closed. */
+  peerWith(other: Network | Vpc | string): VpcPeering {
+    if (!(other instanceof Network || other instanceof Vpc || typeof other === 'string'))
+      refuse(this, `peerWith takes a Network, a Vpc or the name of a Vpc, but got ${shown(other)}.`);
+    const name = typeof other === 'string' ? checkedName(this, 'The name of the other Vpc', other) : other.name;
+    if (name === this.name) refuse(this, 'A network cannot peer with itself. Pass another network.');
+    if (typeof other === 'string') enableChecks(this, { existing: [`Vpc/${name}`] });
+    if (other instanceof Network) this.#checkOverlap(other);
+    const peering = getOrCreate(this.#peerings, name, () => {
+      // The two Vpcs of a peering cannot be changed, so their order must not depend on which network was asked.
+      const [vpc, peer] = this.name < name ? [this.name, name] : [name, this.name];
+      return new VpcPeering(this, `Peering-${name}`, {
+        metadata: { name: joinedName(vpc, peer) },
+        spec: { vpc, peer },
+      });
+    });
+    if (other instanceof Network) other.#peerings.set(this.name, peering);
+    return peering;
+  }
+
+  /** Compares the whole ranges, because a later tier may get any part of them. */
+  #checkOverlap(other: Network): void {
+    for (const own of this.#context.plan.cidrs) {
+      const theirs = other.#context.plan.cidrs.find((each) => overlaps(own, each));
+      if (theirs)
+        refuse(
+          this,
+          `The range ${formatCidr(own)} overlaps ${formatCidr(theirs)} of ${other.node.path}, so the networks cannot peer. Give one of them another cidr.`,
+        );
+    }
+  }
+
+  #newNamespace(): ApiObject {
+    return new ApiObject(this, 'Namespace', {
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: { name: this.namespaceName },
+    });
+  }
+
+  /** The Vpc lists the DNS Service itself, because the NetworkConfig of a cluster may list none. */
+  #clusterServices({ dnsService = usualDnsService, clusterServices }: NetworkProps): readonly ServiceName[] {
+    const services = new Map<string, ServiceName>();
+    for (const service of [dnsService, ...listOf(clusterServices)]) {
+      checkOptions(at(this, 'A Service of the cluster'), service, ['namespace', 'name']);
+      services.set(`Service/${service.namespace}/${service.name}`, service);
+    }
+    enableChecks(this, { existing: [...services.keys()] });
+    return [...services.values()];
+  }
+}

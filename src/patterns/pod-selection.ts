@@ -1,0 +1,127 @@
+/** Turns labels, workloads and objects of cdk8s-plus into the one label selector of a tier. */
+import { ApiObject } from 'cdk8s';
+import { Construct, type IConstruct } from 'constructs';
+import { podTemplateOf } from '../checks/app-objects.ts';
+import { checkOptions, isPlainObject, listOf } from '../checks/options.ts';
+import type { LabelSelector, LabelSelectorRequirement } from '../constructs/index.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { hasRequirements } from '../model/kubernetes/selector.ts';
+import { compare } from '../model/precedence.ts';
+import { equal } from '../store/equal.ts';
+import { at, refuse, shown } from './mistakes.ts';
+
+/** Labels such as `{ app: 'web' }`, a label selector, or a workload: one of cdk8s-plus, or a plain construct such as a `KubeDeployment`. */
+export type PodSource = Readonly<Record<string, string>> | LabelSelector | IConstruct;
+
+/** The pods of a tier. The selectors in a list must differ in only one label. `'others'` means the pods that no other tier selects. */
+export type PodSelection = PodSource | readonly PodSource[] | 'others';
+
+/** The parts of cdk8s-plus's `IPodSelector` that are read here. That package has a different name for each Kubernetes version. */
+interface PlusPodSelector {
+  toPodSelectorConfig(): {
+    readonly labelSelector: { _toKube(): LabelSelector };
+    readonly namespaces?: { readonly names?: readonly string[] };
+  };
+}
+
+/** @internal The Kubernetes object of a construct, if it has one. */
+export function apiObjectOf(value: unknown): ApiObject | undefined {
+  if (!Construct.isConstruct(value)) return undefined;
+  return ApiObject.isApiObject(value) ? value : apiObjectOf(value.node.defaultChild);
+}
+
+/** @internal */
+export function selectorOf(tier: IConstruct, namespace: string, pods: Exclude<PodSelection, 'others'>): LabelSelector {
+  const selectors = listOf<PodSource>(pods).map((source) =>
+    Construct.isConstruct(source) ? ofConstruct(tier, namespace, source) : ofLabels(tier, source),
+  );
+  if (selectors.length === 0) refuseSource(tier, pods);
+  return selectors.length === 1 ? selectors[0]! : union(tier, selectors);
+}
+
+function refuseSource(tier: IConstruct, source: unknown): never {
+  refuse(tier, `The option pods takes labels such as { app: 'web' }, workloads or 'others', but is ${shown(source)}.`);
+}
+
+function ofLabels(tier: IConstruct, source: unknown): LabelSelector {
+  if (!isPlainObject(source)) refuseSource(tier, source);
+  const isSelector = 'matchLabels' in source || 'matchExpressions' in source;
+  const selector = (isSelector ? source : { matchLabels: source }) as LabelSelector;
+  checkOptions(at(tier, 'A label selector'), selector, ['matchLabels', 'matchExpressions']);
+  const { matchLabels = {}, matchExpressions = [] } = selector;
+  // cdk8s drops an undefined value, and the selector would then match more pods than its author meant.
+  const hasTexts = isPlainObject(matchLabels) && Object.values(matchLabels).every((value) => typeof value === 'string');
+  if (!hasTexts || !Array.isArray(matchExpressions)) refuseSource(tier, source);
+  return JSON.parse(JSON.stringify(selector)) as LabelSelector;
+}
+
+function ofConstruct(
+  tier: IConstruct,
+  namespace: string,
+  source: IConstruct & Partial<PlusPodSelector>,
+): LabelSelector {
+  const object = apiObjectOf(source);
+  const config = source.toPodSelectorConfig?.();
+  const isNamespace = object?.kind === 'Namespace';
+  const selector = isNamespace ? {} : (config?.labelSelector._toKube() ?? ofWorkload(tier, source, object));
+  const ofObject = object && [isNamespace ? object.name : (object.metadata.namespace ?? 'default')];
+  const other = (ofObject ?? config?.namespaces?.names ?? []).find((name) => name !== namespace);
+  if (other !== undefined)
+    refuse(
+      tier,
+      `The pods of ${source.node.path} are in namespace ${other}, but the network serves namespace ${namespace}. Set the namespace of the workload or of its chart to ${namespace}.`,
+    );
+  return selector;
+}
+
+/** Prefers the workload's own selector, because other labels of its pods, such as a version, change with a rollout. */
+function ofWorkload(tier: IConstruct, source: IConstruct, construct: ApiObject | undefined): LabelSelector {
+  const object = construct?.toJson() as ManifestObject | undefined;
+  const template = object && podTemplateOf(object);
+  if (!template) refuseSource(tier, source);
+  const selector = ofLabels(tier, object.spec?.selector ?? template.metadata?.labels ?? {});
+  if (!hasRequirements(selector))
+    refuse(tier, `The pods of ${source.node.path} have no labels, so no tier can select them. Give them a label.`);
+  return selector;
+}
+
+const requirementsOf = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector): LabelSelectorRequirement[] => [
+  ...Object.entries(matchLabels).map(([key, value]) => ({ key, operator: 'In' as const, values: [value] })),
+  ...matchExpressions,
+];
+
+const sortedValues = (requirements: readonly LabelSelectorRequirement[]): readonly string[] =>
+  [...new Set(requirements.flatMap(({ values = [] }) => values))].sort();
+
+function union(tier: IConstruct, selectors: readonly LabelSelector[]): LabelSelector {
+  const all = selectors.map(requirementsOf);
+  const isCommon = (one: LabelSelectorRequirement): boolean => all.every((own) => own.some((each) => equal(each, one)));
+  const common = all[0]!.filter(isCommon);
+  const rests = all.map((own) => own.filter((each) => !isCommon(each)));
+  if (rests.some((rest) => rest.length === 0)) return { matchExpressions: common };
+  const { key } = rests[0]![0]!;
+  if (!rests.every((rest) => rest.length === 1 && rest[0]!.key === key && rest[0]!.operator === 'In'))
+    refuse(
+      tier,
+      `One label selector cannot select all of ${JSON.stringify(selectors)}. Give the pods a common label, and write pods: { tier: '${tier.node.id}' }.`,
+    );
+  return { matchExpressions: [...common, { key, operator: 'In', values: sortedValues(rests.flat()) }] };
+}
+
+const opposites = { In: 'NotIn', NotIn: 'In', Exists: 'DoesNotExist', DoesNotExist: 'Exists' } as const;
+
+/** @internal Whether a label selector can express the opposite of this one. */
+export const hasOpposite = (selector: LabelSelector): boolean => requirementsOf(selector).length === 1;
+
+/** @internal Selects the pods that none of these selectors selects. Each of them must have an opposite. */
+export function noneOf(selectors: readonly LabelSelector[]): LabelSelector {
+  const all = selectors.flatMap(requirementsOf).map((each) => ({ ...each, operator: opposites[each.operator] }));
+  const excluding = all.filter(({ operator }) => operator === 'NotIn');
+  const merged = [...new Set(excluding.map(({ key }) => key))].map((key) => ({
+    key,
+    operator: 'NotIn' as const,
+    values: sortedValues(excluding.filter((each) => each.key === key)),
+  }));
+  const matchExpressions = [...merged, ...all.filter(({ operator }) => operator !== 'NotIn')];
+  return all.length === 0 ? {} : { matchExpressions: matchExpressions.sort((a, b) => compare(a.key, b.key)) };
+}

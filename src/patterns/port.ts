@@ -1,0 +1,91 @@
+/** Protocols and ports, for connections and for assertions. */
+import type { SecurityGroupPortProps } from '../constructs/index.ts';
+import { shown } from './mistakes.ts';
+
+/** A protocol with destination ports. The port is the one on which the pod listens, and not the port of a Service. */
+export class Port {
+  readonly #spec: SecurityGroupPortProps | undefined;
+
+  private constructor(spec?: SecurityGroupPortProps) {
+    this.#spec = spec;
+  }
+
+  /** One TCP port. */
+  static tcp(port: number): Port;
+  static tcp(...ports: readonly number[]): Port {
+    return new Port(single('TCP', ports));
+  }
+
+  /** One UDP port. */
+  static udp(port: number): Port;
+  static udp(...ports: readonly number[]): Port {
+    return new Port(single('UDP', ports));
+  }
+
+  /** One SCTP port. */
+  static sctp(port: number): Port;
+  static sctp(...ports: readonly number[]): Port {
+    return new Port(single('SCTP', ports));
+  }
+
+  /** The TCP ports from `first` to `last`, both included. */
+  static tcpRange(first: number, last: number): Port {
+    return new Port(range('TCP', first, last));
+  }
+
+  /** The UDP ports from `first` to `last`, both included. */
+  static udpRange(first: number, last: number): Port {
+    return new Port(range('UDP', first, last));
+  }
+
+  /** Every TCP port. */
+  static allTcp(): Port {
+    return new Port({ protocol: 'TCP' });
+  }
+
+  /** Every UDP port. */
+  static allUdp(): Port {
+    return new Port({ protocol: 'UDP' });
+  }
+
+  /** ICMP and ICMPv6, which ping uses. */
+  static icmp(): Port {
+    return new Port({ protocol: 'ICMP' });
+  }
+
+  /** Every protocol and port. */
+  static allTraffic(): Port {
+    return new Port();
+  }
+
+  /** @internal The entry of a rule's `ports`; `undefined` for all traffic. */
+  get _spec(): SecurityGroupPortProps | undefined {
+    return this.#spec;
+  }
+
+  /** A text such as `TCP 443` or `UDP 5000-5100`. */
+  toString(): string {
+    if (!this.#spec) return 'all traffic';
+    const { protocol, port, endPort } = this.#spec;
+    return `${protocol}${port === undefined ? '' : ` ${port}`}${endPort === undefined ? '' : `-${endPort}`}`;
+  }
+}
+
+type Protocol = SecurityGroupPortProps['protocol'];
+
+function single(protocol: Protocol, ports: readonly number[]): SecurityGroupPortProps {
+  // `[80, 443].map(Port.tcp)` passes the index and the list too.
+  if (ports.length > 1 && !Array.isArray(ports[2]))
+    throw new Error(
+      `Port.${protocol.toLowerCase()} takes one port. Pass a list such as [Port.tcp(80), Port.tcp(443)].`,
+    );
+  return range(protocol, ports[0]!, ports[0]!);
+}
+
+function range(protocol: Protocol, first: number, last: number): SecurityGroupPortProps {
+  for (const port of [first, last])
+    if (!Number.isInteger(port) || port < 1 || port > 65_535)
+      throw new Error(`A port must be a whole number from 1 to 65535, but is ${shown(port)}.`);
+  if (first > last) throw new Error(`The port range ${first}-${last} ends before it begins. Swap the two numbers.`);
+  return { protocol, port: first, ...(last > first && { endPort: last }) };
+}

@@ -1,0 +1,75 @@
+/** Finds the pods or the host that an argument of an assertion stands for. An argument that stands for nothing is an error. */
+import { Construct, type IConstruct } from 'constructs';
+import { nearest } from '../api/nearest.ts';
+import type { AppModel } from '../checks/app-model.ts';
+import type { Workload } from '../checks/app-objects.ts';
+import { type PlacedPod, placeOf, selectedPods } from '../checks/routes.ts';
+import { SecurityGroup } from '../constructs/index.ts';
+import { formatAddress, parseAddress } from '../net/address.ts';
+import { shown } from '../patterns/mistakes.ts';
+import type { Simulation } from '../preview/simulation.ts';
+import { whyUnserved } from '../topology/addressing/subnet-selection.ts';
+
+/**
+ * One end of a connection. A construct stands for all pods of the tiers, SecurityGroups and workloads in it. A text is
+ * `'namespace/name'` of a workload or pod, or the IP address of a host outside the cluster.
+ */
+export type Endpoint = IConstruct | string;
+
+/** @internal A pod, or the address of a host outside. */
+export type Member = PlacedPod | string;
+
+/** @internal */
+export const endpointText = (endpoint: Endpoint): string =>
+  typeof endpoint === 'string' ? endpoint : endpoint.node.path;
+
+/** @internal Returns at least one member. */
+export function membersOf(model: AppModel, simulation: Simulation, endpoint: Endpoint): readonly Member[] {
+  if (typeof endpoint !== 'string' && !Construct.isConstruct(endpoint))
+    throw new Error(
+      `An endpoint is a tier, a workload, 'namespace/name' or an IP address, but got ${shown(endpoint)}.`,
+    );
+  const address = typeof endpoint === 'string' ? parseAddress(endpoint) : undefined;
+  if (address) return [formatAddress(address)];
+  const keys =
+    typeof endpoint === 'string' ? podsNamed(model, simulation, endpoint) : podsIn(model, simulation, endpoint);
+  const { world, refusals } = simulation;
+  return [...new Set(keys)].map((key) => {
+    const pod = placeOf(world, key);
+    if (pod) return pod;
+    const facts = world.get('Pod', key)!;
+    const why = facts.hostNetwork
+      ? "It uses the node's network."
+      : (refusals.get(key) ?? whyUnserved(world, facts)).message;
+    throw new Error(`Pod ${key} of ${endpointText(endpoint)} gets no address. ${why}`);
+  });
+}
+
+const keysOf = ({ namespace, pods }: Workload): readonly string[] =>
+  pods.map(({ metadata }) => `${namespace}/${metadata.name}`);
+
+function podsNamed({ workloads }: AppModel, { world }: Simulation, name: string): readonly string[] {
+  const all = [...workloads.values()].flat();
+  const nameOf = ({ namespace, object }: Workload): string => `${namespace}/${object.metadata.name}`;
+  const keys = all.filter((workload) => nameOf(workload) === name).flatMap(keysOf);
+  if (keys.length > 0) return keys;
+  if (world.get('Pod', name)) return [name];
+  const meant = nearest(name, all.map(nameOf));
+  const advice = meant ? `Write '${meant}'.` : "Pass a tier, a workload, 'namespace/name' or an IP address.";
+  throw new Error(`The App has no workload or pod '${name}'. ${advice}`);
+}
+
+function podsIn({ objects, workloads }: AppModel, { world }: Simulation, scope: IConstruct): readonly string[] {
+  const inside = new Set<IConstruct | undefined>(scope.node.findAll());
+  const ofGroups = objects.flatMap(({ construct, object }) =>
+    construct instanceof SecurityGroup && inside.has(construct)
+      ? selectedPods(world, construct.metadata.namespace ?? 'default', object.spec?.podSelector ?? undefined)
+      : [],
+  );
+  const own = [...workloads.values()].flat().filter(({ construct }) => inside.has(construct));
+  const keys = [...ofGroups, ...own.flatMap(keysOf)];
+  if (keys.length > 0) return keys;
+  throw new Error(
+    `${scope.node.path} has no pods in this simulation. Pass a tier or a workload that the App had when simulate() was called. For a Service, pass its workload and the port of the pods.`,
+  );
+}

@@ -1,0 +1,35 @@
+/** The address with which a pod appears to a host outside. */
+import type { AppModel } from '../checks/app-model.ts';
+import { externalUse } from '../checks/assumed-network.ts';
+import { endOf, type PlacedPod } from '../checks/routes.ts';
+import { familyOf } from '../net/address.ts';
+import type { Simulation } from '../preview/simulation.ts';
+import { checkIsOutside, checkOwnRoutes, isIn, outbound, pathTo } from './verdicts.ts';
+
+/** Why a pod does not leave for a destination with the expected address; `undefined` if it does. The text continues "because". */
+export function whyOtherSource(
+  model: AppModel,
+  simulation: Simulation,
+  pod: PlacedPod,
+  { expected, destination }: Readonly<Record<'expected' | 'destination', string>>,
+): string | undefined {
+  const family = familyOf(destination);
+  const end = endOf(pod, family);
+  if (!end) return `Subnet ${pod.subnet} has no range of that family`;
+  checkIsOutside(simulation, pod, destination);
+  checkOwnRoutes(simulation, end, { address: destination });
+  const { allowed, reason } = outbound(simulation, pod, destination);
+  const { by, through, gateways } = pathTo(pod, destination);
+  if (!allowed || through !== 'gateways') return reason;
+  const { snatExceptions } = simulation.world.get('Subnet', pod.subnet)!.spec.egress;
+  const sources = gateways
+    .flatMap((each) => (each.carries ? each.sources : []))
+    .filter((each) => familyOf(each) === family);
+  if (sources.length === 0 || (by.kind === 'Subnet' && isIn(snatExceptions, destination)))
+    return `${reason} without SNAT to an address of the Gateway`;
+  // The cluster may allocate another address than the simulation did.
+  const written = new Set(model.objects.flatMap(({ object }) => externalUse(object)?.addresses ?? []));
+  if (!sources.every((source) => written.has(source)))
+    return `${reason} with an address that the cluster chooses. Write the address into the Gateway or the floating IP`;
+  return sources.every((source) => source === expected) ? undefined : `${reason} with ${sources.join(' or ')}`;
+}

@@ -1,0 +1,146 @@
+// The assertions of `subnetes/testing` agree with packets, on random topologies of the patterns. The pods are created first, and the
+// network's objects then arrive in a random order. SEED chooses other topologies.
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { apiVersion, classLabel } from '../../../src/api/index.ts';
+import { Port } from '../../../src/patterns/index.ts';
+import { simulate } from '../../../src/testing/index.ts';
+import type { Cluster } from '../../support/bed/cluster.ts';
+import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
+import { service } from '../../support/expect/objects.ts';
+import { type Probe, Prober } from '../../support/packets/prober.ts';
+import { eventually } from '../../support/packets/traffic.ts';
+import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
+import { synthesize } from '../../support/patterns/apps.ts';
+import { randomTopology, servedPorts } from '../../support/patterns/random-topology.ts';
+
+const firstSeed = Number(process.env.SEED ?? 1);
+const router = '192.0.2.1';
+const whoAsksPort = 7001;
+
+interface Question extends Probe {
+  readonly prober: Prober;
+  readonly allowed: boolean;
+  readonly story: string;
+}
+
+async function disagreements(questions: readonly Question[]) {
+  const answers = await Promise.all(
+    questions.map(({ prober, address, protocol, port }) => prober.ask([{ address, protocol, port }], 3)),
+  );
+  return questions.filter(({ allowed }, index) => allowed !== answers[index]![0]);
+}
+
+describe('random topologies of the patterns', function () {
+  this.timeout(400_000);
+  let cluster: Cluster;
+  let outside: Prober;
+  const probers: Prober[] = [];
+  const counts = { allowed: 0, blocked: 0, sources: 0 };
+
+  async function startProber(netns: string) {
+    const prober = await Prober.start(netns, netns, servedPorts);
+    probers.push(prober);
+    return prober;
+  }
+
+  before(async () => {
+    cluster = await borrowCluster();
+    const { netns } = await cluster.bed.external.host({ name: 'router', vlan: 100, addresses: [`${router}/24`] });
+    await serveWhoAsks(cluster.bed.manifest, netns, whoAsksPort);
+    outside = await startProber(netns);
+    const named = (kind: string, spec: object) => ({ apiVersion, kind, metadata: { name: 'campus' }, spec });
+    await cluster.apply(
+      service('kube-dns', 'kube-system', [{ port: 53, protocol: 'UDP' }]),
+      named('ProviderNetwork', { uplinks: [{ interface: 'eth1' }] }),
+      named('Subnet', {
+        type: 'External',
+        physical: { providerNetwork: 'campus', vlan: 100 },
+        cidrs: ['192.0.2.0/24'],
+        gateways: [router],
+        allowedNamespaces: { from: 'All' },
+      }),
+      named('VpcClass', {
+        ranges: [{ cidr: '10.80.0.0/16', prefixLength: 24 }],
+        limits: { claims: 1, subnets: 4, ipv4Addresses: 1024 },
+        gateway: { external: { subnet: 'campus' } },
+      }),
+    );
+  });
+
+  after(async () => {
+    await Promise.all(probers.map((prober) => prober.stop()));
+    await returnCluster();
+  });
+
+  async function deploy({ chart, pods, claimed }: ReturnType<typeof randomTopology>, seed: number) {
+    const objects = [...synthesize(chart).objects.values()];
+    const metadata = { name: claimed, labels: { [classLabel]: 'campus' } };
+    await cluster.apply(
+      ...objects.filter(({ kind }) => kind === 'Namespace'),
+      ...(claimed ? [{ apiVersion: 'v1', kind: 'Namespace', metadata }] : []),
+    );
+    await Promise.all(pods.map(({ name, ...options }) => cluster.createPod(name, options)));
+    const ours = objects.filter((object) => object.apiVersion === apiVersion);
+    await cluster.apply(...fc.sample(fc.shuffledSubarray(ours, { minLength: ours.length }), { seed, numRuns: 1 })[0]!);
+    const running = await Promise.all(
+      pods.map(async ({ name, namespace, floating }) => {
+        const pod = await cluster.pod(name, namespace);
+        return { ...pod, floating, key: `${namespace}/${name}`, prober: await startProber(pod.netns) };
+      }),
+    );
+    for (const { kind, metadata: own } of ours)
+      if (kind === 'SecurityGroup')
+        await cluster.wait(`securitygroups/${own.name}`, 'condition=Ready', 30, '-n', own.namespace);
+    await cluster.bed.flowsInForce();
+    return running;
+  }
+
+  for (let seed = firstSeed; seed < firstSeed + 4; seed++)
+    it(`carry the packets that the assertions predict, with seed ${seed}`, async () => {
+      const topology = randomTopology(seed);
+      const network = simulate(topology.chart);
+      const pods = await deploy(topology, seed);
+      const ask = (prober: Prober, from: string, targets: readonly string[], address: string): Question[] =>
+        servedPorts.map(({ protocol, port }) => {
+          const family = address.includes(':') ? 'IPv6' : 'IPv4';
+          const results = targets.map((to) =>
+            network.connection(from, to, protocol === 'TCP' ? Port.tcp(port) : Port.udp(port), { family }),
+          );
+          const story = `${from} to ${targets} at ${address} on ${protocol} ${port}: ${JSON.stringify(results)}`;
+          return { prober, address, protocol, port, story, allowed: results.some(({ allowed }) => allowed) };
+        });
+      // Pods of two networks may have the same address.
+      const holders = (address: string) => pods.filter((pod) => pod.addresses.includes(address)).map(({ key }) => key);
+      const everyAddress = [...new Set(pods.flatMap(({ addresses }) => addresses))];
+      const questions = pods.flatMap(({ prober, key, addresses, floating }) => [
+        ...everyAddress.flatMap((each) => (addresses.includes(each) ? [] : ask(prober, key, holders(each), each))),
+        ...ask(prober, key, [router], router),
+        ...(floating ? ask(outside, router, [key], floating) : []),
+      ]);
+      // Blocked connections prove something only after the Gateways and all allowed paths have come up.
+      let silent = questions.filter(({ allowed }) => allowed);
+      await eventually('every allowed connection is answered', 60, async () => {
+        silent = await disagreements(silent);
+        return silent.length === 0;
+      }).catch(() => assert.fail(silent.map(({ story }) => story).join('\n')));
+      const leaks = await disagreements(questions.filter(({ allowed }) => !allowed));
+      assert.deepEqual(
+        leaks.map(({ story }) => story),
+        [],
+      );
+      for (const { allowed } of questions) counts[allowed ? 'allowed' : 'blocked']++;
+
+      // The cluster chooses the address of a claim's Gateway, so only floating addresses are known there.
+      for (const pod of pods.filter(({ namespace, floating }) => floating || namespace !== topology.claimed)) {
+        if (!network.connection(pod.key, router, whoAsksPort).allowed) continue;
+        const source = (await seenAs(pod.from, router, whoAsksPort, 20)) ?? assert.fail(`${pod.key} does not leave`);
+        network.assertLeavesWith(pod.key, source, { to: router });
+        counts.sources++;
+      }
+    });
+
+  it('covered enough connections and source addresses', () => {
+    assert.ok(counts.allowed > 100 && counts.blocked > 100 && counts.sources > 5, JSON.stringify(counts));
+  });
+});

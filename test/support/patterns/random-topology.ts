@@ -1,0 +1,60 @@
+// Random Apps of three networks, with tiers, connections, peerings, egress and floating addresses.
+import { ApiObject } from 'cdk8s';
+import fc from 'fast-check';
+import { ClaimedNetwork, Network, Peer, Port, type TierBase } from '../../../src/patterns/index.ts';
+import { campus, newChart } from './apps.ts';
+
+/** The ports that every pod and the host outside serve. */
+export const servedPorts = [
+  { protocol: 'TCP', port: 80 },
+  { protocol: 'TCP', port: 81 },
+  { protocol: 'UDP', port: 80 },
+] as const;
+
+const ports = [Port.tcp(80), Port.tcp(81), Port.udp(80), Port.tcpRange(79, 81), Port.allUdp(), Port.allTraffic()];
+const ranges = ['10.70.0.0/16', 'fd00:71::/48', '192.0.2.0/24'];
+
+/** The first two networks may peer. The third has the range of the first, or is a claim if the seed is odd. */
+export function randomTopology(seed: number) {
+  const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 400 });
+  const pick = <T>(list: readonly T[]): T => list[numbers.pop()! % list.length]!;
+  const chart = newChart();
+  // Consecutive seeds take different outside addresses, because released ones are in quarantine.
+  let host = 10 + (seed % 10) * 20;
+  const outsideAddress = () => `192.0.2.${host++}`;
+  const network = (letter: string, number: number) =>
+    new Network(chart, `${letter}-${seed}`, {
+      cidr: [`10.${number}.0.0/16`, ...pick([[], [`fd00:${number}::/48`], [`fd00:${number}::/48`]])],
+      gateway: { external: campus, addresses: [outsideAddress()] },
+    });
+  const [first, second] = [network('a', 70), network('b', 71)];
+  const third = seed % 2 ? new ClaimedNetwork(chart, `c-${seed}`, { gateway: campus }) : network('c', 70);
+  const isPeered = pick([true, true, false]);
+  if (isPeered) first.peerWith(second);
+  const pods: { namespace: string; name: string; labels: Record<string, string>; node: string; floating?: string }[] =
+    [];
+  for (const each of [first, second, third])
+    for (const name of pick([
+      ['web', 'rest'],
+      ['web', 'db', 'rest'],
+    ])) {
+      const labels = { tier: name };
+      const tier = each.addTier(name, { pods: name === 'rest' ? 'others' : labels, egress: pick([true, false]) });
+      for (const pod of pick([[`${name}-0`], [`${name}-0`], [`${name}-0`, `${name}-1`]])) {
+        const metadata = { namespace: each.namespaceName, name: pod, labels };
+        const spec = { containers: [{ name: 'main', image: 'example' }] };
+        new ApiObject(chart, `${each.name}-${pod}`, { apiVersion: 'v1', kind: 'Pod', metadata, spec });
+        const floating = pick([true, false, false]) ? outsideAddress() : undefined;
+        if (floating) tier.addFloatingAddress(pod, floating);
+        pods.push({ ...metadata, node: pick(['n1', 'n2']), ...(floating && { floating }) });
+      }
+    }
+  const connected: (readonly TierBase[])[] = isPeered
+    ? [[...first.tiers, ...second.tiers]]
+    : [first.tiers, second.tiers];
+  for (const tiers of [...connected, third.tiers])
+    for (const { connections } of tiers)
+      for (let rules = pick([0, 2, 3]); rules > 0; rules--)
+        connections.allowFrom(pick([pick(tiers), pick(tiers), Peer.any(), Peer.cidr(pick(ranges))]), pick(ports));
+  return { chart, pods, claimed: third instanceof ClaimedNetwork ? third.namespaceName : undefined };
+}

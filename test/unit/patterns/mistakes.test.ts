@@ -1,0 +1,187 @@
+// Mistakes in a cdk8s program, one at a time. `as never` marks those that only JavaScript can make.
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import { Subnet, Vpc } from '../../../src/constructs/index.ts';
+import { ClaimedNetwork, enableChecks, ignoreFinding, Network, Peer, Port } from '../../../src/patterns/index.ts';
+import { campus, newChart, synthesize, threeTiers, workload } from '../../support/patterns/apps.ts';
+
+type Mistakes = Record<string, [(tenant: ReturnType<typeof threeTiers>) => unknown, RegExp]>;
+
+const pods = { tier: 'new' };
+const cidr = '10.30.0.0/16';
+
+const errors: Mistakes = {
+  'two tenants with one Vpc': [
+    ({ chart }) => threeTiers(new Chart(App.of(chart), 'other'), 'shop', { namespace: 'other' }),
+    /\[other\/shop\/Vpc\] Vpc\/shop is also defined by chart\/shop\/Vpc/,
+  ],
+  'two networks in one namespace': [({ chart }) => threeTiers(chart, 'b', { namespace: 'shop' }), /already serves/],
+  'a network without tiers': [({ chart }) => new Network(chart, 'b', { cidr }), /\[chart\/b\] .* no tier/],
+  'a network named default': [({ chart }) => threeTiers(chart, 'default'), /own Vpc/],
+  'a network for kube-system': [({ chart }) => threeTiers(chart, 'kube-system'), /must stay/],
+  'a capital letter': [({ chart }) => threeTiers(chart, 'Bank'), /lower-case/],
+  'host bits': [({ chart }) => threeTiers(chart, 'b', { cidr: '10.30.0.1/16' }), /Write 10\.30\.0\.0\/16/],
+  'a small network': [({ chart }) => threeTiers(chart, 'b', { cidr: '10.30.0.0/24' }), /tierPrefixLength/],
+  'a misspelt option': [({ shop }) => shop.addTier('a', { pods, egres: true } as never), /Write egress/],
+  'a tier without pods': [({ shop }) => shop.addTier('a', {} as never), /option pods/],
+  'an undefined label': [({ shop }) => shop.addTier('a', { pods: { a: undefined } as never }), /option pods/],
+  'a tier outside its network': [({ shop }) => shop.addTier('a', { pods, cidr }), /outside the network/],
+  'an index past the end': [({ shop }) => shop.addTier('a', { pods, index: 256 }), /0 to 255/],
+  'two tiers for one label': [({ shop }) => shop.addTier('a', { pods: [pods, { tier: 'web' }] }), /both select/],
+  'a pod in two tiers': [
+    ({ chart, shop }) => [shop.addTier('a', { pods: { a: 'b' } }), workload(chart, 'shop/x', { a: 'b', tier: 'db' })],
+    /\[chart\/Deployment-x\] .*\(PodInTwoTiers\)/,
+  ],
+  'a pod without a tier': [({ chart }) => workload(chart, 'shop/x', pods), /\(PodWithoutSubnet\)/],
+  'a CronJob without a tier': [({ chart }) => workload(chart, 'shop/x', pods, 'CronJob'), /\(PodWithoutSubnet\)/],
+  'a workload without a namespace': [({ chart }) => workload(chart, 'x', { tier: 'db' }), /but no namespace/],
+  'a workload of another namespace': [
+    ({ chart, shop }) => shop.addTier('a', { pods: workload(chart, 'bank/x', pods) }),
+    /are in namespace bank/,
+  ],
+  'egress without a Gateway': [
+    ({ chart }) => new Network(chart, 'b', { cidr }).addTier('a', { pods, egress: true }),
+    /needs a Gateway/,
+  ],
+  'an egress address that the Gateway lacks': [
+    ({ shop }) => shop.addTier('a', { pods, egress: true, egressAddress: '192.0.2.7' }),
+    /Gateway.*192\.0\.2\.7/,
+  ],
+  'two Gateways with one address': [
+    ({ chart }) =>
+      ['a', 'b'].map((id) => threeTiers(chart, id, { gateway: { external: campus, addresses: ['192.0.2.7'] } })),
+    /\[chart\/b\/Gateway\] .*192\.0\.2\.7/,
+  ],
+  'a wrong rate': [({ db }) => db.limit({ egress: '100 megs' }), /\[chart\/shop\/db\/QoSPolicy\] spec\.egress\.rate/],
+  'a second limit': [({ web }) => web.limit({ ingress: '1M' }), /one call/],
+  'an address outside the tier': [({ db }) => db.addFixedAddress('db-1', '10.20.2.10'), /host number.*index: 2/],
+  "the router's address": [({ db }) => db.addFixedAddress('db-1', db.cidrs[0]!.replace('0/24', '1')), /fixed-db-1\]/],
+  'one address twice': [({ db }) => db.addFixedAddress('db-1', 10), /fixed-db-1\] .*\(AddressTaken\)/],
+  'two addresses for one pod': [({ web }) => web.addFixedAddress('db-0', 10), /fixed-db-0\]/],
+  'an address for a pod of another tier': [
+    ({ chart }) => workload(chart, 'shop/db', { tier: 'web' }, 'StatefulSet'),
+    /\(TargetInOtherTier\)/,
+  ],
+  'port 0': [() => Port.tcp(0), /1 to 65535/],
+  'no port': [({ db }) => db.connections.allowFrom(Peer.any(), []), /needs a port/],
+  'an undefined peer': [({ db }) => db.connections.allowFrom(undefined as never, Port.icmp()), /takes a tier/],
+  'a connection without a peering': [
+    ({ chart, db }) => db.connections.allowFrom(threeTiers(chart, 'b', { cidr }).web, Port.tcp(1)),
+    /no VpcPeering.*peerWith/,
+  ],
+  'a peering of equal ranges': [({ chart, shop }) => shop.peerWith(threeTiers(chart, 'b').shop), /cannot peer/],
+  'two peers with equal ranges': [
+    ({ chart, shop }) => ['a', 'b'].map((id) => shop.peerWith(threeTiers(chart, id, { cidr }).shop)),
+    /Peering-b\] .*\(Overlap\)/,
+  ],
+  'isolation that blocks what a group allows': [
+    ({ db }) => db.subnet.addJsonPatch(JsonPatch.add('/spec/isolation', { mode: 'Private' })),
+    /Subnet shop-db is private.*\(RuleWithoutEffect\)/,
+  ],
+  'a missing reference': [
+    ({ chart }) => new Subnet(chart, 'a', { spec: { vpc: 'shopp', cidrs: [cidr] } }),
+    /\[chart\/a\] .*existing: \['Vpc\/shopp'\]/s,
+  ],
+  'a pod beside a plain Subnet': [
+    ({ chart }) => {
+      const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'bank' } };
+      const spec = {
+        vpc: new Vpc(chart, 'bank'),
+        cidrs: [cidr],
+        namespaceSelector,
+        podSelector: { matchLabels: pods },
+      };
+      new Subnet(chart, 'a', { spec });
+      workload(chart, 'bank/x', { app: 'x' });
+    },
+    /would start in the default Vpc/,
+  ],
+  'a claim with overlapping tiers': [
+    ({ chart }) => {
+      const claim = new ClaimedNetwork(chart, 'team');
+      for (const tier of ['a', 'b']) claim.addTier(tier, { pods: { tier }, cidr: '172.16.0.0/24' });
+    },
+    /\[chart\/team\/VpcClaim\] .*\(Overlap\)/,
+  ],
+};
+
+const warnings: Mistakes = {
+  'a tier that selects no workload': [
+    ({ chart }) => workload(chart, 'shop/web', { tier: 'web' }),
+    /api\/SecurityGroup\] .*\(NoMatchingPods\)/,
+  ],
+  'an address for a Deployment': [({ chart }) => workload(chart, 'shop/db', { tier: 'db' }), /\(TargetNotFound\)/],
+  'a range that covers cluster DNS': [
+    ({ chart }) => new Network(chart, 'b', { cidr: '10.96.0.0/16' }).addTier('a', { pods, index: 0 }),
+    /\(CoversClusterDns\)/,
+  ],
+  "a rule with a Service's port": [
+    ({ chart }) =>
+      new ApiObject(chart, 'service', {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata: { namespace: 'shop' },
+        spec: { selector: { tier: 'web' }, ports: [{ port: 443, targetPort: 8443 }] },
+      }),
+    /so allow 8443/,
+  ],
+};
+
+describe('the synthesis of an App with patterns', () => {
+  for (const [name, [mistake, message]] of Object.entries(errors))
+    it(`refuses ${name}`, () => {
+      const tenant = threeTiers();
+      assert.throws(() => [mistake(tenant), synthesize(tenant.chart)], message);
+    });
+
+  for (const [name, [mistake, message]] of Object.entries(warnings))
+    it(`warns of ${name}, and refuses it when strict`, () => {
+      const tenant = threeTiers();
+      mistake(tenant);
+      assert.match(synthesize(tenant.chart).warnings.join('\n'), message);
+      enableChecks(tenant.chart, { strict: true });
+      assert.throws(() => synthesize(tenant.chart), message);
+    });
+
+  it('ignores a finding only in the given construct', () => {
+    const { chart, db } = threeTiers();
+    workload(chart, 'shop/web', { tier: 'web' });
+    ignoreFinding(db, 'NoMatchingPods');
+    assert.deepEqual(
+      synthesize(chart).warnings.map((line) => /\[(.*?)\]/.exec(line)?.[1]),
+      ['chart/shop/api/SecurityGroup'],
+    );
+  });
+
+  it('accepts references to existing objects, and checks what is behind them', () => {
+    const chart = newChart();
+    enableChecks(chart, { existing: ['Vpc/shared', 'Gateway/edge'] });
+    new Subnet(chart, 'a', {
+      spec: { vpc: 'shared', cidrs: [cidr], egress: { mode: 'Centralized', gateways: ['edge'] } },
+    });
+    assert.deepEqual(synthesize(chart).warnings, []);
+    new Subnet(chart, 'b', { spec: { vpc: 'shared', cidrs: [cidr] } });
+    assert.throws(() => synthesize(chart), /\(Overlap\)/);
+  });
+
+  it('holds a claim to the VpcClass in an existing manifest', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'subnetes-class-'));
+    try {
+      const file = join(folder, 'class.json');
+      const spec = { ranges: [{ cidr, prefixLength: 24 }], limits: { claims: 1, subnets: 4, ipv4Addresses: 1024 } };
+      writeFileSync(
+        file,
+        JSON.stringify({ apiVersion: 'subnetes.io/v1alpha1', kind: 'VpcClass', metadata: { name: 'small' }, spec }),
+      );
+      const chart = newChart();
+      new ClaimedNetwork(chart, 'team').addTier('a', { pods, egress: true });
+      enableChecks(chart, { existingManifests: [file] });
+      assert.throws(() => synthesize(chart), /VpcClass small has no Gateway/);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});
