@@ -1,52 +1,30 @@
 /**
- * Example 12: two teams with a Vpc each, joined by a VpcPeering. Prints the YAML that is committed beside it:
+ * Example 12: two teams with a network each and a peering, written with the patterns. Prints the YAML that is committed beside it:
  * `node --import tsx examples/12-peering/main.ts | kubectl apply -f -`
  */
 import { ApiObject, App, Chart } from 'cdk8s';
-import { Subnet, Vpc, VpcPeering } from 'subnetes/constructs';
-import { onlyNamespace, pod, tenantNamespace } from '../workload.ts';
+import { Network, Port } from 'subnetes/patterns';
+import { pod } from '../workload.ts';
 
 const app = new App();
 const chart = new Chart(app, 'peering');
 
-const vpcOf = (team: string, cidrs: readonly string[]): Vpc => {
-  tenantNamespace(chart, team);
-  const vpc = new Vpc(chart, team);
-  new Subnet(chart, `${team}-floor`, { spec: { vpc, cidrs, namespaceSelector: onlyNamespace(team) } });
-  return vpc;
-};
+const mill = new Network(chart, 'mill', { cidr: ['10.12.0.0/16', 'fd00:10:12::/48'] });
+const bakery = new Network(chart, 'bakery', { cidr: ['10.13.0.0/16', 'fd00:10:13::/48'] });
+const orders = mill.addTier('orders', { pods: { app: 'orders' } });
+const bakers = bakery.addTier('floor', { pods: 'others' });
+mill.peerWith(bakery);
+orders.connections.allowFrom(bakers, Port.tcp(8080));
 
-const mill = vpcOf('mill', ['10.12.0.0/24', 'fd00:10:12::/64']);
-// The mill keeps its machines to itself.
-new Subnet(chart, 'mill-machines', {
-  spec: {
-    vpc: mill,
-    cidrs: ['10.12.1.0/24'],
-    namespaceSelector: onlyNamespace('mill'),
-    podSelector: { matchLabels: { kind: 'machine' } },
-  },
-});
-const bakery = vpcOf('bakery', ['10.13.0.0/24', 'fd00:10:13::/64']);
+// The bakers may ping the millers. The millers may not place orders, because no connection allows that.
+const millers = mill.addTier('floor', { pods: 'others' });
+millers.connections.allowFrom(bakers, Port.icmp());
 
-new VpcPeering(chart, 'mill-bakery', {
-  spec: { vpc: mill, peer: bakery, cidrs: ['10.12.0.0/24', 'fd00:10:12::/64'] },
-});
-
-// The mill takes orders, but only from the bakery.
 new ApiObject(chart, 'orders', {
   apiVersion: 'v1',
   kind: 'Service',
   metadata: { name: 'orders', namespace: 'mill' },
   spec: { selector: { app: 'orders' }, ports: [{ port: 80, targetPort: 8080 }] },
-});
-new ApiObject(chart, 'orders-of-the-bakery', {
-  apiVersion: 'networking.k8s.io/v1',
-  kind: 'NetworkPolicy',
-  metadata: { name: 'orders-of-the-bakery', namespace: 'mill' },
-  spec: {
-    podSelector: { matchLabels: { app: 'orders' } },
-    ingress: [{ from: [{ namespaceSelector: onlyNamespace('bakery') }] }],
-  },
 });
 
 pod(chart, 'orders-0', { namespace: 'mill', node: 'n1', labels: { app: 'orders' } });

@@ -1,5 +1,3 @@
-# Synthesized from main.ts in this folder by `make generate`: do not edit.
-# In the demo nodes are called n1, n2 and n3; in a real cluster leave spec.nodeName out, the scheduler writes it.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -11,6 +9,75 @@ apiVersion: subnetes.io/v1alpha1
 kind: Vpc
 metadata:
   name: mill
+spec:
+  clusterServices:
+    - name: kube-dns
+      namespace: kube-system
+---
+apiVersion: subnetes.io/v1alpha1
+kind: SecurityGroup
+metadata:
+  name: mill-orders
+  namespace: mill
+spec:
+  ingress:
+    - name: tcp-8080
+      peers:
+        - group: bakery-floor
+          namespace: bakery
+      ports:
+        - port: 8080
+          protocol: TCP
+  podSelector:
+    matchLabels:
+      app: orders
+---
+apiVersion: subnetes.io/v1alpha1
+kind: Subnet
+metadata:
+  name: mill-orders
+spec:
+  cidrs:
+    - 10.12.228.0/24
+    - fd00:10:12:8e4::/64
+  egress:
+    mode: None
+  namespaceSelector:
+    matchLabels:
+      kubernetes.io/metadata.name: mill
+  podSelector:
+    matchLabels:
+      app: orders
+  retain: StatefulSetsAndVirtualMachines
+  vpc: mill
+---
+apiVersion: subnetes.io/v1alpha1
+kind: VpcPeering
+metadata:
+  name: bakery-mill
+spec:
+  peer: mill
+  vpc: bakery
+---
+apiVersion: subnetes.io/v1alpha1
+kind: SecurityGroup
+metadata:
+  name: mill-floor
+  namespace: mill
+spec:
+  ingress:
+    - name: icmp
+      peers:
+        - group: bakery-floor
+          namespace: bakery
+      ports:
+        - protocol: ICMP
+  podSelector:
+    matchExpressions:
+      - key: app
+        operator: NotIn
+        values:
+          - orders
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: Subnet
@@ -18,26 +85,20 @@ metadata:
   name: mill-floor
 spec:
   cidrs:
-    - 10.12.0.0/24
-    - fd00:10:12::/64
-  namespaceSelector:
-    matchLabels:
-      kubernetes.io/metadata.name: mill
-  vpc: mill
----
-apiVersion: subnetes.io/v1alpha1
-kind: Subnet
-metadata:
-  name: mill-machines
-spec:
-  cidrs:
-    - 10.12.1.0/24
+    - 10.12.179.0/24
+    - fd00:10:12:19b3::/64
+  egress:
+    mode: None
   namespaceSelector:
     matchLabels:
       kubernetes.io/metadata.name: mill
   podSelector:
-    matchLabels:
-      kind: machine
+    matchExpressions:
+      - key: app
+        operator: NotIn
+        values:
+          - orders
+  retain: StatefulSetsAndVirtualMachines
   vpc: mill
 ---
 apiVersion: v1
@@ -51,6 +112,19 @@ apiVersion: subnetes.io/v1alpha1
 kind: Vpc
 metadata:
   name: bakery
+spec:
+  clusterServices:
+    - name: kube-dns
+      namespace: kube-system
+---
+apiVersion: subnetes.io/v1alpha1
+kind: SecurityGroup
+metadata:
+  name: bakery-floor
+  namespace: bakery
+spec:
+  ingress: []
+  podSelector: {}
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: Subnet
@@ -58,23 +132,16 @@ metadata:
   name: bakery-floor
 spec:
   cidrs:
-    - 10.13.0.0/24
-    - fd00:10:13::/64
+    - 10.13.179.0/24
+    - fd00:10:13:19b3::/64
+  egress:
+    mode: None
   namespaceSelector:
     matchLabels:
       kubernetes.io/metadata.name: bakery
+  podSelector: {}
+  retain: StatefulSetsAndVirtualMachines
   vpc: bakery
----
-apiVersion: subnetes.io/v1alpha1
-kind: VpcPeering
-metadata:
-  name: mill-bakery
-spec:
-  cidrs:
-    - 10.12.0.0/24
-    - fd00:10:12::/64
-  peer: bakery
-  vpc: mill
 ---
 apiVersion: v1
 kind: Service
@@ -87,21 +154,6 @@ spec:
       targetPort: 8080
   selector:
     app: orders
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: orders-of-the-bakery
-  namespace: mill
-spec:
-  ingress:
-    - from:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: bakery
-  podSelector:
-    matchLabels:
-      app: orders
 ---
 apiVersion: v1
 kind: Pod

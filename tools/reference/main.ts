@@ -1,11 +1,13 @@
 /** Part of `make generate`: writes the generated pages of docs/reference. With `--check` it writes nothing, and fails if one is stale. */
 import { readFile, writeFile } from 'node:fs/promises';
+import { cdk8sPage } from './cdk8s.ts';
 import { commandsPage } from './commands.ts';
 import { helmValuesPage } from './helm-values.ts';
 import { metricsPage } from './metrics.ts';
 import { portsPage } from './ports.ts';
 
 const pages: Readonly<Record<string, readonly string[]>> = {
+  cdk8s: cdk8sPage(),
   commands: await commandsPage(),
   'helm-values': await helmValuesPage(),
   metrics: metricsPage(),

@@ -19,12 +19,19 @@ const chart = new Chart(app, 'team');
 const vpc = new Vpc(chart, 'vpc', { metadata: { name: 'team' } });
 new Subnet(chart, 'web', { metadata: { name: 'web' }, spec: { vpc: vpc.name, cidrs: ['10.1.0.0/24'] } });
 console.log(Testing.synth(chart).length, violations('Subnet', { metadata: { name: 'a' }, spec: {} }).length > 0, typeof OvsdbClient);
+const shop = new Network(chart, 'shop', { cidr: '10.20.0.0/16', gateway: ExternalNetwork.fromName('campus') });
+const web = shop.addTier('web', { pods: { tier: 'web' }, egress: true });
+const db = shop.addTier('db', { pods: { tier: 'db' } });
+db.connections.allowFrom(web, Port.tcp(5432));
+console.log(simulate(app).connection(web, db, 5432).allowed, simulate(app).connection(db, web, 5432).allowed);
 `;
 const imports = `
 import { App, Chart, Testing } from 'cdk8s';
 import { violations } from 'subnetes';
 import { Subnet, Vpc } from 'subnetes/constructs';
 import { OvsdbClient } from 'subnetes/ovsdb';
+import { ExternalNetwork, Network, Port } from 'subnetes/patterns';
+import { simulate } from 'subnetes/testing';
 `;
 
 describe('the npm package', function () {
@@ -67,7 +74,7 @@ describe('the npm package', function () {
     const required = imports.replace(/import (.*) from (.*);/g, 'const $1 = require($2);');
     await writeFile(join(project, 'main.cjs'), required + topology);
     for (const file of ['main.mjs', 'main.cjs'])
-      assert.equal((await run('node', [file], { cwd: project })).stdout.trim(), '2 true function', file);
+      assert.equal((await run('node', [file], { cwd: project })).stdout.trim(), '2 true function\ntrue false', file);
   });
 
   for (const { name, compiler, options } of [
@@ -110,7 +117,7 @@ describe('the npm package', function () {
     const cwd = join(project, 'node_modules/subnetes');
     const plan = run(join(project, 'node_modules/.bin/subnetes'), words('plan'), { cwd });
     // A plan with changes exits with 2.
-    await assert.rejects(plan, { exitCode: 2, stdout: /^ {2}\+ VpcPeering\/mill-bakery$/m });
+    await assert.rejects(plan, { exitCode: 2, stdout: /^ {2}\+ VpcPeering\/bakery-mill$/m });
     assert.equal(words('topology').length, 4);
     for (const path of words('topology').slice(1)) assert.ok((await readdir(join(cwd, path))).includes('main.yaml'));
   });

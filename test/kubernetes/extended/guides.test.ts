@@ -33,7 +33,7 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'kubectl -n studio exec render-0': / (\d|1[0-4])\.\d+ Mbits\/sec +receiver/,
   },
   'guides/traffic-mirroring': { 'kubectl -n clinic get': /look +mirror0 on the nodes +Both +1 .* True +Mirroring/ },
-  'guides/cdk8s': { 'kubectl wait': /violet-web condition met/ },
+  'guides/cdk8s': {},
   'guides/creation-order': { 'kubectl -n outlet exec': /^db-0$/ },
   'guides/services': {},
   'guides/network-policies': {},
@@ -86,8 +86,15 @@ describe('the guides, on the demo', function () {
     // This is the project of the guide to cdk8s after its "npm install", which test/integration/package runs.
     await buildPackage();
     await mkdir(join(cwd, 'node_modules/.bin'), { recursive: true });
-    for (const name of ['cdk8s', 'constructs', '.bin/tsx'])
+    for (const name of ['cdk8s', 'cdk8s-plus-33', 'constructs', '.bin/tsx'])
       await symlink(join(repository, 'node_modules', name), join(cwd, 'node_modules', name));
+    const cli = join(cwd, 'cli');
+    await run(
+      'npm',
+      ['install', '--prefix', cli, '--prefer-offline', '--ignore-scripts', '--no-audit', 'cdk8s-cli@2.207.60'],
+      { timeout: 300_000 },
+    );
+    await symlink(join(cli, 'node_modules/.bin/cdk8s'), join(cwd, 'node_modules/.bin/cdk8s'));
     await symlink(repository, join(cwd, 'node_modules/subnetes'));
     await symlink(join(repository, 'dist/cli/subnetes.js'), join(cwd, 'node_modules/.bin/subnetes'));
     await symlink(join(repository, 'examples'), join(cwd, 'examples'));
@@ -136,7 +143,7 @@ describe('the guides, on the demo', function () {
   async function follow(blocks: readonly Block[]): Promise<ReadonlyMap<string, string>> {
     const outputs = new Map<string, string>();
     for (const { language, text } of blocks) {
-      const file = language === 'ts' ? 'main.mts' : /^# ([\w-]+\.yaml)\n/.exec(text)?.[1];
+      const file = /^(?:#|\/\/) ([\w.-]+\.(?:yaml|mts))\n/.exec(text)?.[1];
       if (file !== undefined) await writeFile(join(cwd, file), text);
       else if (language === 'yaml') await apply(text);
       else if (language === 'sh' || language === 'console')
