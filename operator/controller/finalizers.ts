@@ -132,7 +132,7 @@ export class Finalizers {
     }
     // Only a new installation comes here. The verdict is recorded first, so that no pod ever has the other one.
     if (!config.initialEnforcement || !config.initialMisplacedPods) {
-      const status = { policyEnforcement: 'Strict', misplacedPods: 'Evict' };
+      const status = { policyEnforcement: 'Strict', policyRanges: 'Exact', misplacedPods: 'Evict' };
       await patchAt(this.#context, 'NetworkConfig', key, { status }, 'status');
     }
     await this.#make('Vpc', { nodeAttachment: {} });

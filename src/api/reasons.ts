@@ -792,6 +792,14 @@ export const reasonEntries = [
     cure: "Name a group with the Service's pods, or the addresses of its endpoints.",
   },
   {
+    reason: 'RangeContainsJoinNetwork',
+    type: 'Ready',
+    status: 'True',
+    kinds: ['SecurityGroup'],
+    meaning: 'A rule matches every node only because one of its ranges contains the join network.',
+    cure: 'Set spec.policyRanges: Exact in the NetworkConfig.',
+  },
+  {
     reason: 'NoMatchingPods',
     type: 'Ready',
     status: 'True',

@@ -54,6 +54,10 @@ export interface NetworkConfigSpecProps {
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
+   * How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy.
+   */
+  readonly policyRanges?: 'Exact' | 'Legacy';
+  /**
    * What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';

@@ -170,7 +170,7 @@ class Question {
     for (const policy of this.#among?.ofCluster ?? this.#world.derive(clusterPoliciesInOrder, '')) {
       if (policy.tier !== tier || !policy.subject || !this.#isMember(policy.subject, this.#own)) continue;
       for (const { action, peers, ports } of policy[this.#direction].flatMap((rule) => inForce(rule) ?? [])) {
-        const isPeer = anyOrAll(peers, (peer) => this.#isClusterPeer(peer));
+        const isPeer = anyOrAll(peers, (peer) => this.#isClusterPeer(peer, action === 'Deny'));
         if (!this.#matches(action, isPeer, ports)) continue;
         if (action === 'Pass') return undefined;
         return { isAllowed: action === 'Accept', policies: [`ClusterNetworkPolicy ${policy.meta.name}`], byRule: true };
@@ -237,10 +237,14 @@ class Question {
     return set ? this.#isMember(set, this.#other) : false;
   }
 
-  #isClusterPeer(peer: ClusterPolicyPeer): Maybe {
+  #isClusterPeer(peer: ClusterPolicyPeer, denies: boolean): Maybe {
     const { node, domainName, pod, isHidden } = this.#other;
     if ('pods' in peer) return this.#isMember(peer.pods, this.#other);
-    if ('networks' in peer) return this.#isInBlocks(peer.networks.map((cidr) => ({ cidr })));
+    if ('networks' in peer)
+      return this.#isInBlocks(
+        peer.networks.map((cidr) => ({ cidr })),
+        denies,
+      );
     if ('nodes' in peer) return node !== undefined && selects(peer.nodes, this.#world.get('Node', node)?.labels ?? {});
     if (pod || isHidden || node !== undefined) return false;
     // Nodes read the answers of DNS only for the names that policies had during the watch.
@@ -250,7 +254,7 @@ class Question {
   }
 
   /** Whether the blocks of one rule have the other end. The strict verdict differs only for nodes, and for the clients that they hide. */
-  #isInBlocks(blocks: readonly NonNullable<PolicyPeer['ipBlock']>[]): boolean {
+  #isInBlocks(blocks: readonly NonNullable<PolicyPeer['ipBlock']>[], denies = false): boolean {
     if (blocks.length === 0) return false;
     const world = this.#world;
     const { address, node } = this.#other;
@@ -261,7 +265,7 @@ class Question {
     const isKnown = node === undefined || world.get('NodeNetwork', node) !== undefined;
     if (!family || vpc === undefined || !isKnown || !hasStrictDoors(world, vpc))
       return blocks.some(({ cidr, except }) => this.#isInRange(cidr, except));
-    const parsed = blocks.map(({ cidr, except }) => blockOf(cidr, except));
+    const parsed = blocks.map(({ cidr, except }) => ({ ...blockOf(cidr, except), denies }));
     return isInRanges(strictNetworks(world, vpc, this.#direction, family, parsed), address);
   }
 

@@ -221,6 +221,16 @@ describe('policies at the doors of nodes', function () {
     await assertPaths([], otherNode);
   });
 
+  it('neither open nor close nodes by a range that only contains the join network', async () => {
+    const [own, join] = [paths(stranger.from, at('n2'), 2222), paths(stranger.from, await joinOf('n2'), 2222)];
+    const wide = ['100.64.0.0/10', 'fd00:100::/32'];
+    const others = ['0.0.0.0/0', '::/0'].map((cidr, index) => ({ ipBlock: { cidr, except: [wide[index]!] } }));
+    await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: others }] });
+    await assertPaths(own, join);
+    await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: blocks(...wide) }] });
+    await assertPaths([], [...own, ...join]);
+  });
+
   it('apply egress rules to the pod behind a door, and not to the node', async () => {
     const toServer = [{ podSelector: { matchLabels: { app: 'server' } } }];
     await setPolicy('stranger', { policyTypes: ['Egress'], egress: [{ to: toServer }] });

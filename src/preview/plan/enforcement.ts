@@ -1,16 +1,18 @@
-/** What a change of `policyEnforcement` closes or opens for a pod. */
+/** What a change of `policyEnforcement` or `policyRanges` closes or opens for a pod. */
 import type { Inputs } from '../../model/facts.ts';
 import { inForce } from '../../model/policies/cluster-network-policies.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { forwardedRanges, hasStrictDoors } from '../../topology/addressing/enforcement.ts';
+import { forwardedRanges, hasStrictDoors, isStrictIn, rangeMode } from '../../topology/addressing/enforcement.ts';
 import { blockOf, hasAny, hasNode, type NodeInVpc, nodesInVpc } from '../../topology/policies/node-blocks.ts';
 import { isProtected } from '../../topology/policies/notices.ts';
 import { isolatedBy, limits, setsOfPod } from '../../topology/policies/pod-set-members.ts';
+import { wideRules } from '../../topology/policies/wide-ranges.ts';
 import { placeOfPod } from '../../topology/services/node-doors.ts';
 import { admits, type Door, doorsOf, hidesClients, type Known } from '../doors.ts';
+import { policiesSelecting } from '../policy-verdict.ts';
 import type { Effect } from './feature.ts';
 
 /** What changes for one pod, by its key. */
@@ -40,6 +42,30 @@ export function enforcementChanges(before: Known, after: Known, key: string): re
     ),
   ];
   return [...new Set(effects)].map((effect) => ({ effect, loss: true }));
+}
+
+/** What a change of `policyRanges` means for one pod, by its key. */
+export function rangeModeChanges(before: Known, { world }: Known, key: string): readonly Effect[] {
+  const mode = world.derive(rangeMode, '');
+  const pod = mode === before.world.derive(rangeMode, '') ? undefined : world.get('Pod', key);
+  const vpc = pod && placeOfPod(world, pod)?.vpc;
+  if (!pod || vpc === undefined || !isStrictIn(world, vpc)) return [];
+  const selecting = policiesSelecting(world, { namespace: pod.meta.namespace, labels: pod.labels });
+  const policies = [
+    ...selecting.ofCluster.map(({ meta }) => ['ClusterNetworkPolicy', meta.name] as const),
+    ...selecting.networkPolicies.map((name) => ['NetworkPolicy', name] as const),
+    ...selecting.securityGroups.map((name) => ['SecurityGroup', name] as const),
+  ];
+  return policies.flatMap(([kind, name]) =>
+    world.derive(wideRules, kind, name, vpc).map(({ field, denies, legacyMatches }) => {
+      const matches = legacyMatches === (mode === 'Legacy');
+      const nodes = `nodes whose own addresses are ${legacyMatches ? 'outside' : 'in'} its ranges`;
+      return {
+        effect: `${field} of ${kind} ${name} ${matches ? 'now' : 'no longer'} matches ${nodes}`,
+        loss: matches === denies,
+      };
+    }),
+  );
 }
 
 function lostClients(known: Known, pod: Inputs['Pod'], vpc: string, door: Door): readonly string[] {
@@ -72,7 +98,8 @@ const exceptedNodes: Derivation<Inputs, readonly string[], [policy: string, vpc:
     const isLost = (node: NodeInVpc): boolean =>
       rules.some(
         (blocks) =>
-          blocks.some(({ networks }) => hasAny(networks, node.known)) && !blocks.some((block) => hasNode(block, node)),
+          blocks.some(({ networks }) => hasAny(networks, node.known)) &&
+          !blocks.some((block) => hasNode(block, node, world.derive(rangeMode, ''))),
       );
     const verb = direction === 'ingress' ? 'accept' : 'reach';
     return nodesWith(world, vpc, isLost).map(
@@ -94,8 +121,12 @@ const deniedNodes: Derivation<Inputs, readonly string[], [set: string, vpc: stri
         .map(({ peers }) =>
           peers.flatMap((peer) => ('networks' in peer ? peer.networks : [])).flatMap((cidr) => blockOf(cidr).networks),
         );
-      const isPartlyDenied = ({ known }: NodeInVpc): boolean =>
-        rules.some((networks) => hasAny(networks, known) && !known.every((address) => hasAny(networks, [address])));
+      const isPartlyDenied = (node: NodeInVpc): boolean =>
+        rules.some(
+          (networks) =>
+            hasNode({ networks }, node, world.derive(rangeMode, '')) &&
+            !node.known.every((address) => hasAny(networks, [address])),
+        );
       return nodesWith(world, vpc, isPartlyDenied).map(
         (nodes) =>
           `are denied all addresses of ${nodes} by ClusterNetworkPolicy ${name}, whose networks have one of each`,

@@ -18,6 +18,18 @@ export const wantsStrict: Derivation<Inputs, boolean> = {
   },
 };
 
+/** How policies read a range that is wider than the join network. */
+export type RangeMode = 'Exact' | 'Legacy';
+
+/** The value of `policyRanges` that is in effect. */
+export const rangeMode: Derivation<Inputs, RangeMode> = {
+  name: 'rangeMode',
+  compute(world) {
+    const config = configOf(world);
+    return config?.spec.policyRanges ?? config?.initialPolicyRanges ?? 'Legacy';
+  },
+};
+
 const sizeOf = ({ first, last }: Cidr): bigint => last - first + 1n;
 
 /** Whether a node with this address has a second one in these ranges. The last address of a range is the broadcast's. */

@@ -1,6 +1,8 @@
 /**
  * What the address blocks of a rule mean under the strict verdict. In each family a node is one thing: a block has all its addresses if it has
  * one of them and excepts none. The clients that nodes hide are one thing too, so that it does not matter which node they ask.
+ *
+ * With `policyRanges: Exact`, a node's address in the join network identifies the node only in a range that lies inside that network.
  */
 import type { Inputs } from '../../model/facts.ts';
 import { type Address, type Family, parseAddress } from '../../net/address.ts';
@@ -15,10 +17,11 @@ import {
   parseCidr,
   without,
 } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { forwardedRanges } from '../addressing/enforcement.ts';
-import { hasNodePorts } from '../addressing/join-network.ts';
+import { forwardedRanges, type RangeMode, rangeMode } from '../addressing/enforcement.ts';
+import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
 import { nodePortsIn } from '../addressing/physical-nodes.ts';
 import { serviceLinkPorts } from '../addressing/service-links.ts';
 
@@ -27,6 +30,8 @@ export interface Block {
   readonly networks: readonly Cidr[];
   /** What was cut out of them. */
   readonly except?: readonly Cidr[];
+  /** Whether the rule has the action Deny. Such a rule matches every address in its networks, whoever has the address. */
+  readonly denies?: boolean;
 }
 
 /**
@@ -46,6 +51,10 @@ export interface NodeInVpc {
   readonly known: readonly Address[];
   /** Those that are surely the node's in this Vpc. Pods of a private Vpc may have the others. */
   readonly seen: readonly Address[];
+  /** The addresses of the Node object. */
+  readonly own: readonly Address[];
+  /** The network in which Subnetes gives the node an address: the join network, or the service link of a private Vpc. */
+  readonly join: Cidr | undefined;
   /** Whether it has a port in the join network, through which it forwards clients. */
   readonly forwards: boolean;
 }
@@ -59,10 +68,16 @@ export const nodesInVpc: Derivation<Inputs, readonly NodeInVpc[], [vpc: string, 
     const ports = new Map(world.derive(nodePortsIn, vpc).map(({ node, addresses }) => [node, addresses]));
     const links = world.derive(serviceLinkPorts, vpc);
     const isAttached = world.derive(hasNodePorts, vpc);
+    const join = isAttached
+      ? joinCidrsOf(world, vpc).find((cidr) => cidr.family === family)
+      : parseCidr(internalRanges.serviceLink[family]);
     return (isAttached ? world.all('Node') : [...links.keys()]).flatMap((name) => {
       const inside = ofFamily(ports.get(name) ?? [parseAddress(links.get(name)?.[family] ?? '')]);
-      const known = [...ofFamily((world.get('Node', name)?.addresses ?? []).map(parseAddress)), ...inside];
-      return known.length === 0 ? [] : [{ name, known, seen: isAttached ? known : inside, forwards: ports.has(name) }];
+      const own = ofFamily((world.get('Node', name)?.addresses ?? []).map(parseAddress));
+      const known = [...own, ...inside];
+      return known.length === 0
+        ? []
+        : [{ name, known, own, join, seen: isAttached ? known : inside, forwards: ports.has(name) }];
     });
   },
 };
@@ -72,8 +87,15 @@ export const hasAny = (networks: readonly Cidr[], addresses: readonly Address[])
   addresses.some((address) => networks.some((network) => contains(network, address)));
 
 /** Whether a block stands for a node. */
-export const hasNode = ({ networks, except = [] }: Block, { known }: NodeInVpc): boolean =>
-  hasAny(networks, known) && !hasAny(except, known);
+export function hasNode({ networks, except = [] }: Block, { known, own, join }: NodeInVpc, mode: RangeMode): boolean {
+  // A node without an address of its own in this family can only be identified by its join address.
+  if (mode === 'Legacy' || !join || own.length === 0) return hasAny(networks, known) && !hasAny(except, known);
+  const isInJoin = (cidr: Cidr): boolean => cidr.prefix >= join.prefix && overlaps(cidr, join);
+  // An exception splits a wide range into small networks, which the author of the rule did not write.
+  const inJoin = except.length > 0 && !networks.every(isInJoin) ? [] : networks.filter(isInJoin);
+  const isNamed = hasAny(networks, own) || hasAny(inJoin, known);
+  return isNamed && !hasAny(except, own) && !hasAny(except.filter(isInJoin), known);
+}
 
 /** The networks of one family that all blocks of a rule stand for together, in ascending order. */
 export function strictNetworks(
@@ -82,36 +104,49 @@ export function strictNetworks(
   direction: 'ingress' | 'egress',
   family: Family,
   blocks: readonly Block[],
+  mode: RangeMode = world.derive(rangeMode, ''),
 ): readonly Cidr[] {
   const texts = (cidrs: readonly Cidr[] = []) => cidrs.filter((cidr) => cidr.family === family).map(formatCidr);
-  const own: BlockTexts = blocks.map(({ networks, except }) => [texts(networks), texts(except)]);
+  const own: BlockTexts = blocks.map(({ networks, except, denies = false }) => [
+    texts(networks),
+    texts(except),
+    denies,
+  ]);
   if (own.every(([networks]) => networks.length === 0)) return [];
-  return world.derive(networksOfBlocks, vpc, direction, family, JSON.stringify(own));
+  return world.derive(networksOfBlocks, vpc, direction, family, JSON.stringify(own), mode);
 }
 
-type BlockTexts = readonly (readonly [networks: readonly string[], except: readonly string[]])[];
+type BlockTexts = readonly (readonly [networks: readonly string[], except: readonly string[], denies: boolean])[];
 
 /** A derivation, because many policies have the same blocks, and most changes of nodes leave its result as it is. */
 const networksOfBlocks: Derivation<
   Inputs,
   readonly Cidr[],
-  [vpc: string, direction: string, family: Family, blocks: string]
+  [vpc: string, direction: string, family: Family, blocks: string, mode: RangeMode]
 > = {
   name: 'networksOfBlocks',
-  compute(world, vpc, direction, family, json) {
+  compute(world, vpc, direction, family, json, mode) {
     const parse = (texts: readonly string[]) => texts.flatMap((text) => parseCidr(text) ?? []);
-    const blocks = (JSON.parse(json) as BlockTexts).map(([networks, except]) => ({
+    const blocks = (JSON.parse(json) as BlockTexts).map(([networks, except, denies]) => ({
       networks: parse(networks),
       except: parse(except),
+      denies,
     }));
     const nodes = world.derive(nodesInVpc, vpc, family);
     const added: Cidr[] = [];
     const removed: Cidr[] = [];
     for (const node of nodes)
-      (blocks.some((block) => hasNode(block, node)) ? added : removed).push(...node.seen.map(networkOfOne));
+      for (const address of node.seen) {
+        const matches = (block: Block): boolean => {
+          if (block.denies && hasAny(block.networks, [address])) return true;
+          // A node sends from its join address, so for ingress that address must follow the node.
+          return hasNode(block, node, mode) && (direction === 'ingress' || !hasAny(block.except ?? [], [address]));
+        };
+        (blocks.some(matches) ? added : removed).push(networkOfOne(address));
+      }
     const forwarded = world.derive(forwardedRanges, vpc).find((range) => range.family === family);
     if (forwarded && direction === 'ingress')
-      (admitsForwarded(blocks, nodes, forwarded) ? added : removed).push(forwarded);
+      (admitsForwarded(blocks, nodes, forwarded, mode) ? added : removed).push(forwarded);
     const others = gaps(everything(family), [...blocks.flatMap(({ networks }) => networks), ...added]);
     return without(everything(family), [...others, ...removed]);
   },
@@ -121,7 +156,7 @@ const networksOfBlocks: Derivation<
  * A rule admits hidden clients if it has their whole range. So does one that admitted them under the legacy verdict: by a network with a node
  * in it, or by the addresses of all nodes. The single addresses of some nodes mean only those nodes, which no rule could say otherwise.
  */
-function admitsForwarded(blocks: readonly Block[], nodes: readonly NodeInVpc[], range: Cidr): boolean {
+function admitsForwarded(blocks: readonly Block[], nodes: readonly NodeInVpc[], range: Cidr, mode: RangeMode): boolean {
   const named = blocks.flatMap(({ networks }) => networks);
   if (gaps(range, named).length === 0) return true;
   const open = blocks.filter(({ except = [] }) => !except.some((each) => overlaps(each, range)));
@@ -129,6 +164,6 @@ function admitsForwarded(blocks: readonly Block[], nodes: readonly NodeInVpc[], 
   const wide = open.filter(
     ({ networks, except = [] }) => except.length > 0 || networks.some(({ first, last }) => first < last),
   );
-  if (wide.some((block) => forwarding.some((node) => hasNode(block, node)))) return true;
-  return forwarding.length > 0 && forwarding.every((node) => open.some((block) => hasNode(block, node)));
+  if (wide.some((block) => forwarding.some((node) => hasNode(block, node, mode)))) return true;
+  return forwarding.length > 0 && forwarding.every((node) => open.some((block) => hasNode(block, node, mode)));
 }

@@ -17,6 +17,7 @@ import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../ser
 import { foreignMembers } from './foreign-members.ts';
 import { limits, setsOfPod } from './pod-set-members.ts';
 import { serviceRange, serviceRangeMessage } from './service-ranges.ts';
+import { wideRangeWarning } from './wide-ranges.ts';
 
 /** The content of a warning event. */
 export interface Notice {
@@ -88,6 +89,8 @@ function whyHashed(world: World<Inputs>, key: string, service: Inputs['Service']
 export function policyNotices(world: World<Inputs>, key: string): readonly Notice[] {
   const range = serviceRange(world, 'NetworkPolicy', key);
   const notices: Notice[] = range ? [{ reason: 'ServiceAddress', message: serviceRangeMessage(range) }] : [];
+  const wide = wideRangeWarning(world, 'NetworkPolicy', key);
+  if (wide) notices.push(wide);
   const policy = world.get('NetworkPolicy', key);
   if (policy && world.derive(foreignMembers, podSetKey(subjectOf(policy))).length > 0)
     notices.push({

@@ -406,6 +406,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       quarantineSeconds: 30,
       narrowWatches: 'Enabled',
       policyEnforcement: 'Strict',
+      policyRanges: 'Exact',
       flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],

@@ -112,6 +112,13 @@ export const pods: Partial<Record<Reason, Entry>> = {
       ],
     },
   ],
+  RangeContainsJoinNetwork: [
+    {
+      world: [config('policyEnforcement: Strict'), pod('a'), group('cidr: 100.64.0.0/10')],
+      object: 'SecurityGroup/t/a',
+      cures: [[/policyRanges: Exact/, config('policyEnforcement: Strict, policyRanges: Exact')]],
+    },
+  ],
   ReplacingPods: { needs: 'time', test: 'integration/operator/controller/creation-order.test.ts' },
   PodsMisplaced: { needs: 'time', test: 'integration/operator/controller/creation-order.test.ts' },
   PodsPending: [

@@ -2,7 +2,7 @@
 
 import { equal } from '../../../store/equal.ts';
 import type { ClusterPolicy, PodNetwork } from '../../pod-network.ts';
-import { enforcementChanges } from '../enforcement.ts';
+import { enforcementChanges, rangeModeChanges } from '../enforcement.ts';
 import { type Effect, gain, lose, type PlanFeature, without } from '../feature.ts';
 import { peerChanges } from '../peer-changes.ts';
 import { ruleChanges } from '../rule-changes.ts';
@@ -20,9 +20,12 @@ export const rulesPlan: PlanFeature = {
   ],
 };
 
-/** A change of `spec.policyEnforcement`. */
+/** A change of `spec.policyEnforcement` or `spec.policyRanges`. */
 export const enforcementPlan: PlanFeature = {
-  podEffects: ({ before, after }, pod) => enforcementChanges(before, after, pod),
+  podEffects: ({ before, after }, pod) => [
+    ...enforcementChanges(before, after, pod),
+    ...rangeModeChanges(before, after, pod),
+  ],
 };
 
 function* isolationEffects(was: PodNetwork, is: PodNetwork): Iterable<Effect> {

@@ -1,0 +1,81 @@
+/** Finds the rules whose effect on nodes depends on `policyRanges`, because one of their ranges contains the join network. */
+import type { Inputs } from '../../model/facts.ts';
+import { inForce } from '../../model/policies/cluster-network-policies.ts';
+import { podSetKey } from '../../model/policies/pod-sets.ts';
+import { gaps } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { isStrictIn, rangeMode } from '../addressing/enforcement.ts';
+import { type Block, blockOf, strictNetworks } from './node-blocks.ts';
+import { vpcsOfSet } from './pod-set-members.ts';
+import { egressRanges, type PolicyKind } from './service-ranges.ts';
+
+type Direction = 'ingress' | 'egress';
+
+/** A rule that matches other nodes with `Exact` than with `Legacy`. */
+export interface WideRule {
+  /** For example `egress[0]`. */
+  readonly field: string;
+  readonly denies: boolean;
+  /** True if only `Legacy` matches some nodes, and false if only `Exact` does. */
+  readonly legacyMatches: boolean;
+}
+
+function blocksOfRules(
+  world: World<Inputs>,
+  kind: PolicyKind,
+  key: string,
+  direction: Direction,
+): readonly (readonly Block[])[] {
+  if (kind === 'NetworkPolicy')
+    return (world.get(kind, key)?.[direction] ?? []).map(({ peers }) =>
+      peers.flatMap(({ ipBlock }) => (ipBlock ? blockOf(ipBlock.cidr, ipBlock.except) : [])),
+    );
+  if (kind === 'SecurityGroup')
+    return (world.get(kind, key)?.spec[direction] ?? []).map(({ peers = [] }) =>
+      peers.flatMap(({ cidr }) => (cidr === undefined ? [] : blockOf(cidr))),
+    );
+  return (world.get(kind, key)?.[direction] ?? []).map((rule) =>
+    (inForce(rule)?.peers ?? [])
+      .flatMap((peer) => ('networks' in peer ? peer.networks : []))
+      .map((cidr) => ({ ...blockOf(cidr), denies: rule.action === 'Deny' })),
+  );
+}
+
+/** The rules of a policy that a change of `policyRanges` affects for the pods of one Vpc. */
+export const wideRules: Derivation<Inputs, readonly WideRule[], [kind: PolicyKind, key: string, vpc: string]> = {
+  name: 'wideRules',
+  compute: (world, kind, key, vpc) =>
+    (['ingress', 'egress'] as const).flatMap((direction) =>
+      blocksOfRules(world, kind, key, direction).flatMap((blocks, index) => {
+        if (blocks.length === 0 || !isStrictIn(world, vpc)) return [];
+        const [legacy = [], exact = []] = (['Legacy', 'Exact'] as const).map((mode) =>
+          (['ipv4', 'ipv6'] as const).flatMap((family) => strictNetworks(world, vpc, direction, family, blocks, mode)),
+        );
+        const rule = { field: `${direction}[${index}]`, denies: blocks.some(({ denies }) => denies) };
+        return [
+          ...(legacy.some((cidr) => gaps(cidr, exact).length > 0) ? [{ ...rule, legacyMatches: true }] : []),
+          ...(exact.some((cidr) => gaps(cidr, legacy).length > 0) ? [{ ...rule, legacyMatches: false }] : []),
+        ];
+      }),
+    ),
+};
+
+/** The warning on a policy that has such a rule, while the cluster uses `Legacy`. */
+export function wideRangeWarning(
+  world: World<Inputs>,
+  kind: PolicyKind,
+  key: string,
+): { readonly reason: 'RangeContainsJoinNetwork'; readonly message: string } | undefined {
+  if (world.derive(rangeMode, '') === 'Exact') return undefined;
+  const { subject } = egressRanges(world, kind, key);
+  const vpcs = subject ? world.derive(vpcsOfSet, podSetKey(subject)) : [];
+  const [rule] = vpcs.flatMap((vpc) => world.derive(wideRules, kind, key, vpc));
+  if (!rule) return undefined;
+  const effect = rule.legacyMatches
+    ? 'also matches nodes whose own addresses are outside its ranges, because a range'
+    : 'does not match nodes whose own addresses are in its ranges, because an exception';
+  return {
+    reason: 'RangeContainsJoinNetwork',
+    message: `${rule.field} ${effect} contains the internal network that joins nodes and pods. Ask the cluster's admin to set spec.policyRanges: Exact in NetworkConfig default.`,
+  };
+}
