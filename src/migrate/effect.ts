@@ -13,6 +13,7 @@ import { policyVerdict } from '../preview/policy-verdict.ts';
 import { observe } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';
+import { ChangedPolicies, type ChangedPolicy } from './changed-policies.ts';
 import { internalAddresses } from './cluster-peers.ts';
 import type { Source, Step } from './field.ts';
 import { factsOf, formerJudge } from './former-verdict.ts';
@@ -22,6 +23,7 @@ import { isIn } from './values.ts';
 
 /** `changes` are those of the converted and the kept rules. */
 export interface Effect extends Reach {
+  readonly policies: readonly ChangedPolicy[];
   /** Who depends on what is marked `allows less`, and `allows more`. */
   readonly mayLose: readonly string[];
   readonly mayGain: readonly string[];
@@ -31,7 +33,16 @@ export interface Effect extends Reach {
 
 export function effectOf(migration: Migration, kept: readonly ManifestObject[], tick?: Tick): Effect {
   const { former, objects } = migration;
-  if (!former) return { changes: [], compared: 0, skipped: [], withoutDns: [], ...marked(migration, () => []) };
+  const changed = new ChangedPolicies(migration);
+  if (!former)
+    return {
+      policies: changed.all,
+      changes: [],
+      compared: 0,
+      skipped: [],
+      withoutDns: [],
+      ...marked(migration, () => []),
+    };
   const policies = former.tiers.flatMap((tier) => tier.policies);
   const peers = former.tiers.flatMap(({ rules }) => rules.flatMap((rule) => rule.peers));
   const sets = [
@@ -60,14 +71,26 @@ export function effectOf(migration: Migration, kept: readonly ManifestObject[], 
 
   const ofNodes = new Set(migration.of('Node', coreGroup).flatMap(internalAddresses));
   const isOfNodes = (address: string): boolean => ofNodes.has(address) || isIn(address, joinCidrs);
-  const reach = reachChanges({ before, world, subjects, peers: workloads, hosts, isOfNodes, podAddress, tick });
+  const reach = reachChanges({
+    before,
+    world,
+    subjects,
+    peers: workloads,
+    hosts,
+    isOfNodes,
+    podAddress,
+    tick,
+    onChange: (was, is) => changed.add(was, is),
+  });
+  const atNodePorts = workloads.flatMap((each) => lostDoors(each, before, after, around, changed));
   const isAnyLeftOut = migration.sources.some(
     ({ kind, account }) =>
       /Policy$|SecurityGroup/.test(kind) && account.remainders.some((each) => each.closes && !each.converted),
   );
   return {
     ...reach,
-    changes: [...workloads.flatMap((each) => lostDoors(each, before, after, around)), ...reach.changes],
+    changes: [...atNodePorts, ...reach.changes],
+    policies: changed.all,
     ...marked(migration, (source, place) =>
       (selected.get(source) ?? [])
         .filter(({ path }) => path.every((step, index) => step === (place[index] ?? step)))
@@ -145,6 +168,7 @@ function lostDoors(
   before: Judge,
   after: ReturnType<typeof observe>,
   { hosts, joinCidrs, podAddress }: Surroundings,
+  changed: ChangedPolicies,
 ): readonly ReachChange[] {
   return servedBy(after, facts).flatMap(({ service, entry: { protocol }, port }): readonly ReachChange[] => {
     const attempt = {
@@ -153,10 +177,15 @@ function lostDoors(
       protocol,
       port,
     };
-    if (service.externalLocal || policyVerdict(after.world, 'ingress', attempt).isAllowed) return [];
-    const { mentions, allows } = before(pod, 'ingress');
+    const now = policyVerdict(after.world, 'ingress', attempt);
+    if (service.externalLocal || now.isAllowed) return [];
+    const { mentions, verdict } = before(pod, 'ingress');
     const named = [...addressProbes(mentions.flatMap(({ blocks }) => blocks)).keys()].map((address) => ({ address }));
-    if (![...named, ...hosts.map(({ party }) => party)].some((from) => allows({ ...attempt, from }))) return [];
+    const allowed = [...named, ...hosts.map(({ party }) => party)]
+      .map((from) => verdict({ ...attempt, from }))
+      .filter(({ isAllowed }) => isAllowed);
+    if (allowed.length === 0) return [];
+    for (const was of allowed) changed.add(was, now);
     const peers = [`the outside clients of Service ${service.meta.name} (now from ${joinCidrs.join(' and ')})`];
     return [{ effect: 'loses', workloads: [name], direction: 'ingress', peers, ports: [`${protocol} ${port}`] }];
   });

@@ -1,11 +1,12 @@
 /** What the other plugin says about a connection, by the rules that could be read. */
+import { idOf } from '../manifests/complete.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
 import { labelTerms, selectorTerms, selects } from '../model/kubernetes/selector.ts';
 import type { PodSetFacts } from '../model/policies/pod-sets.ts';
-import { type Judge, judgeOf } from '../preview/plan/reach.ts';
+import { type Decision, type Judge, judgeOf } from '../preview/plan/reach.ts';
 import { addressIn, isInSet, type Mention } from '../preview/plan/reach-probes.ts';
-import type { Attempt, Party, PartyPod, PolicyVerdict } from '../preview/policy-verdict.ts';
+import type { Attempt, Party, PartyPod } from '../preview/policy-verdict.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { World } from '../store/store.ts';
 import type { Port } from './cluster-policies.ts';
@@ -25,7 +26,8 @@ interface Applying {
   readonly first: readonly Rule[];
   /** The rules after Kubernetes' NetworkPolicies; absent if those are in another tier. */
   readonly last: readonly Rule[] | undefined;
-  readonly dropsRest: boolean;
+  /** The policies that drop what no rule of the tier matches. */
+  readonly isolating: readonly Policy[];
 }
 
 /** @param world has the nodes, and Kubernetes' own policies, which every plugin enforces too */
@@ -46,7 +48,7 @@ export function formerJudge(
     const applying = finders.map((find) => find(pod, direction));
     const kubernetes = ofKubernetes(pod, direction);
     const side = direction === 'egress' ? 'to' : 'from';
-    const allows = (attempt: Attempt): boolean => {
+    const atAddress = (attempt: Attempt): Decision => {
       const other = attempt[side];
       const address = blocksAreOutside && (other.pod || other.node) ? '' : other.address;
       const verdict = kubernetes.verdict({
@@ -54,23 +56,25 @@ export function formerJudge(
         [side]: { ...other, address, node: side === 'to' ? other.node : undefined },
       });
       const tier = tierOf.get(verdict.policies[0] ?? '');
-      if (tier === 'Admin') return verdict.isAllowed;
+      if (tier === 'Admin') return verdict;
       const ofNamespace = tier === undefined && verdict.policies.length > 0 ? verdict : undefined;
       const decided = decide(applying, (rule) => matches(world, rule, attempt), ofNamespace);
-      return decided ?? (tier !== 'Baseline' || verdict.isAllowed);
+      return decided ?? (tier === 'Baseline' ? verdict : { isAllowed: true, policies: [], byRule: false });
+    };
+    const verdict = (attempt: Attempt): Decision => {
+      const { node } = attempt[side];
+      if (node === undefined) return atAddress(attempt);
+      // Whether a node sent from its own address or from its tunnel's depends on the plugin's settings.
+      const addresses = [world.get('Node', node)!.internalAddresses[0], ...(side === 'from' ? [tunnelAddress] : [])];
+      const verdicts = addresses.map((address) => atAddress({ ...attempt, [side]: { node, address } }));
+      return verdicts.find(({ isAllowed }) => isAllowed) ?? verdicts[0]!;
     };
     return {
       mentions: [
         ...applying.flatMap(({ first, last = [] }) => [...first, ...last]).map(mentionOf),
         ...kubernetes.mentions,
       ],
-      allows(attempt) {
-        const { node } = attempt[side];
-        if (node === undefined) return allows(attempt);
-        // Whether a node sent from its own address or from its tunnel's depends on the plugin's settings.
-        const addresses = [world.get('Node', node)!.internalAddresses[0], ...(side === 'from' ? [tunnelAddress] : [])];
-        return addresses.some((address) => allows({ ...attempt, [side]: { node, address } }));
-      },
+      verdict,
     };
   };
 }
@@ -97,7 +101,7 @@ function finderOf(
     return {
       first: own.filter((at) => at < (kubernetesAt ?? rules.length)).map((at) => rules[at]!),
       last: kubernetesAt === undefined ? undefined : own.filter((at) => at >= kubernetesAt).map((at) => rules[at]!),
-      dropsRest: !passesRest && selecting.some(({ isolates }) => isolates.includes(direction)),
+      isolating: passesRest ? [] : selecting.filter(({ isolates }) => isolates.includes(direction)),
     };
   };
 }
@@ -105,14 +109,16 @@ function finderOf(
 function decide(
   tiers: readonly Applying[],
   isMatch: (rule: Rule) => boolean,
-  kubernetes?: PolicyVerdict,
-): boolean | undefined {
-  for (const { first, last, dropsRest } of tiers) {
+  kubernetes?: Decision,
+): Decision | undefined {
+  const idOfPolicy = ({ from }: Policy): string => idOf(from.account.object);
+  for (const { first, last, isolating } of tiers) {
     const early = first.find(isMatch);
-    if (!early && last && kubernetes?.isAllowed) return true;
+    if (!early && last && kubernetes?.isAllowed) return kubernetes;
     const rule = early ?? last?.find(isMatch);
-    if (rule && !rule.passes) return rule.allows;
-    if (!rule && (dropsRest || (last && kubernetes))) return false;
+    if (rule && !rule.passes) return { isAllowed: rule.allows, policies: [idOfPolicy(rule.policy)], byRule: true };
+    if (!rule && isolating.length > 0) return { isAllowed: false, policies: isolating.map(idOfPolicy), byRule: false };
+    if (!rule && last && kubernetes) return kubernetes;
   }
   return undefined;
 }

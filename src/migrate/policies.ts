@@ -8,13 +8,15 @@
  * A ClusterNetworkPolicy knows no clients but pods. For the others, a policy of many namespaces also becomes a NetworkPolicy in each.
  */
 import { selects } from '../model/kubernetes/selector.ts';
-import { formatCidr, parseCidr, without } from '../net/cidr.ts';
+import { formatCidr, isWithin, parseCidr, without } from '../net/cidr.ts';
 import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { migrateAdminPolicies } from './admin-network-policies.ts';
-import { knownApiServers, nodePeers } from './cluster-peers.ts';
+import { knownApiServers, newJoinCidrs, nodePeers } from './cluster-peers.ts';
 import { type ClusterPolicy, type ClusterRule, type Direction, peersField } from './cluster-policies.ts';
 import type { Fields } from './field.ts';
+import { Isolation } from './isolation.ts';
+import { keptPolicies } from './kept-policies.ts';
 import type { Migration } from './migration.ts';
 import { mayMeet } from './rule-meeting.ts';
 import {
@@ -50,21 +52,38 @@ export function writePolicies(
   const byPolicy = new Map<Policy, Rule[]>();
   for (const rule of [...earlier.flat().filter(({ passes }) => !passes), ...rules])
     getOrCreate(byPolicy, rule.policy, () => []).push(rule);
+  const isolation = new Isolation(migration, [...policies, ...keptPolicies(migration).map(({ policy }) => policy)]);
+  const passes = earlier.flat().filter((rule) => rule.passes);
+  // A NetworkPolicy would also allow the packets that a Pass takes past the rule.
+  const isAdditive = (rule: Rule): boolean =>
+    !rule.policy.isolates.includes(rule.direction) && !passes.some((pass) => mayMeet(pass, rule));
+  const isIsolated = (rule: Rule): boolean =>
+    rule.policy.isolates.includes(rule.direction) || (isAdditive(rule) && isolation.covers(rule));
   for (const policy of policies) {
     const own = byPolicy.get(policy) ?? [];
     const allowing = own.flatMap((rule, index) =>
       rule.allows ? withoutDenied(migration, rule, own.slice(0, index)) : [],
     );
     if (policy.namespace === undefined) writeForOutside(migration, policy, allowing, known);
-    else writeNetworkPolicies(migration, policy, policy.namespace, policy.isolates, allowing);
+    else writeNetworkPolicies(migration, policy, policy.namespace, policy.isolates, allowing.filter(isIsolated));
+    const partly = allowing.filter((rule) => isAdditive(rule) && !isIsolated(rule));
+    for (const namespace of policy.namespace === undefined ? known : [policy.namespace]) {
+      const parts = forOutside(partly).map((rule) => ({ ...rule, subjects: isolation.isolatedPart(rule, namespace) }));
+      if (parts.length > 0) writeNetworkPolicies(migration, policy, namespace, [], parts);
+    }
   }
+  const joinCidrs = newJoinCidrs(migration);
+  const clusterPart = (rule: Rule, isBeforeDenial: boolean): readonly Rule[] =>
+    adminPart(withoutJoinNetwork(rule, joinCidrs), isBeforeDenial, isIsolated(rule));
   const denials = rules.flatMap((rule, index) => (rule.allows ? [] : [{ rule, index }]));
   const admin = rules.flatMap((rule, at) => {
     const isBeforeDenial = denials.some(({ rule: other, index }) => index > at && mayMeet(rule, other));
-    return adminPart(rule, isBeforeDenial);
+    return clusterPart(rule, isBeforeDenial);
   });
-  const first = earlier.map((tier) => tier.flatMap((rule) => adminPart(rule, true)));
-  const last = later.flatMap((rule) => adminPart(rule, true));
+  const first = earlier.map((tier) => tier.flatMap((rule) => clusterPart(rule, true)));
+  const last = later.flatMap((rule) =>
+    adminPart(withoutJoinNetwork(rule, joinCidrs), true, rule.policy.isolates.includes(rule.direction)),
+  );
   migrateAdminPolicies(migration, {
     admin: inRuns(inOneList(first, admin, 'Pass')),
     baseline: [...policies.flatMap(baselineOf), ...inRuns(last)],
@@ -96,6 +115,24 @@ function withoutDenied(migration: Migration, rule: Rule, earlier: readonly Rule[
 const cidrsOf = ({ cidr, except }: Extract<Peer, { type: 'networks' }>): readonly string[] =>
   without(parseCidr(cidr)!, rangesOf(except)).map(formatCidr);
 
+/**
+ * A ClusterNetworkPolicy has no `except`, so a range becomes the list of its remaining networks. The old rule never meant the new join
+ * network, which is cut out so that only their own addresses decide about nodes. A range of all addresses has the nodes anyway.
+ */
+function withoutJoinNetwork(rule: Rule, joinCidrs: readonly string[]): Rule {
+  const peers = rule.peers.map((peer) => {
+    if (peer.type !== 'networks' || (everywhere.includes(peer.cidr) && peer.except.length === 0)) return peer;
+    return { ...peer, except: [...peer.except, ...joinCidrs.filter((join) => !isWithin(peer.cidr, join))] };
+  });
+  return { ...rule, peers };
+}
+
+/** The ingress rules, reduced to the clients that are not pods. */
+const forOutside = (rules: readonly Rule[]): readonly Rule[] =>
+  rules
+    .filter(({ direction }) => direction === 'ingress')
+    .map((rule) => ({ ...rule, peers: rule.peers.filter(({ type }) => type !== 'pods') }));
+
 /** Clients that are no pods, for a policy of the cluster. */
 function writeForOutside(
   migration: Migration,
@@ -104,7 +141,7 @@ function writeForOutside(
   known: readonly string[],
 ): void {
   if (!policy.isolates.includes('ingress')) return;
-  const outside = allowing.map((rule) => ({ ...rule, peers: rule.peers.filter(({ type }) => type !== 'pods') }));
+  const outside = forOutside(allowing);
   // Without the Namespace its labels are unknown.
   const isByName = policy.subjects.every(({ namespaces }) => namespaces.every(({ key }) => key === nameLabel));
   const named = policy.subjects.map(
@@ -154,7 +191,7 @@ function writeNetworkPolicies(
     const all = peers.flatMap((peer) => networkPolicyPeer(peer, namespace));
     const listed = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
     const isAnybody = peers.some(({ type }) => type === 'anybody');
-    if (!directions.includes(direction) || (listed.length === 0 && !isAnybody)) continue;
+    if (listed.length === 0 && !isAnybody) continue;
     const rule = written({
       [peersField[direction]]: isAnybody ? [] : listed,
       ports: ports.map((port) => written({ ...port })),
@@ -186,9 +223,8 @@ function networkPolicyPeer(peer: Peer, namespace: string): readonly Fields[] {
 }
 
 /** The rule for a ClusterNetworkPolicy, with the peers that need one. */
-function adminPart(rule: Rule, isBeforeDenial: boolean): readonly Rule[] {
+function adminPart(rule: Rule, isBeforeDenial: boolean, isolates: boolean): readonly Rule[] {
   const { policy, field, direction, allows, passes, ports } = rule;
-  const isolates = policy.isolates.includes(direction);
   const hasNetworkPolicy = allows && isolates && policy.namespace !== undefined;
   const peers = rule.peers.filter(
     ({ type }) => !hasNetworkPolicy || isBeforeDenial || type === 'name' || type === 'nodes',
@@ -202,7 +238,10 @@ function adminPart(rule: Rule, isBeforeDenial: boolean): readonly Rule[] {
         true,
       );
     else if (allows && !isolates)
-      field.note(`${limit} Admit the others in the NetworkPolicies that select these pods.`, 'less');
+      field.note(
+        `${limit} Check that a NetworkPolicy admits the other clients wherever these pods are isolated, for example by a policy that is not in these files.`,
+        'less',
+      );
     else if (peers.some((peer) => peer.type === 'networks' && !peer.isOutside))
       field.note(`${limit} It may deny pods that have these addresses.`, narrower(action));
   }

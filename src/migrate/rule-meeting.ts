@@ -6,7 +6,7 @@ import { inBoth, isInside, networkPeers, type Peer, type PodSet, type Rule } fro
 import type { Requirement } from './values.ts';
 
 /** Whether some labels fulfil all conditions. */
-function isPossible(all: readonly Requirement[]): boolean {
+export function isPossible(all: readonly Requirement[]): boolean {
   return all.every(({ key, operator, values = [] }) => {
     const others = all.filter((each) => each.key === key);
     if (operator === 'DoesNotExist')
@@ -26,10 +26,12 @@ export const mayMeet = (a: Rule, b: Rule): boolean =>
   (a.policy.namespace ?? b.policy.namespace) === (b.policy.namespace ?? a.policy.namespace) &&
   commonPods(a.subjects, b.subjects).length > 0;
 
+/** Whether all of the first requirements are among the second, so that the first select at least the same objects. */
+export const isAmong = (few: readonly Requirement[], all: readonly Requirement[]): boolean =>
+  few.every((one) => all.some((other) => equal(one, other)));
+
 /** Whether a rule surely matches every packet of another. */
 export function covers(wide: Rule, narrow: Rule): boolean {
-  const isAmong = (few: readonly Requirement[], all: readonly Requirement[]): boolean =>
-    few.every((one) => all.some((other) => equal(one, other)));
   const isCovered = ({ namespaces, pods }: PodSet): boolean =>
     wide.subjects.some((set) => isAmong(set.namespaces, namespaces) && isAmong(set.pods, pods));
   const isForAll = wide.ports.length === 0 && wide.peers.some(({ type }) => type === 'anybody');

@@ -46,7 +46,7 @@ export function surroundingsOf(migration: Migration): Surroundings {
     })),
     hosts: all.map(({ name, title, joined }) => ({ name: title, party: { node: name, address: joined } })),
     installation: [
-      own('NetworkConfig', defaultName, { spec: { joinCidrs, policyEnforcement: 'Strict' } }),
+      own('NetworkConfig', defaultName, { spec: { joinCidrs, policyEnforcement: 'Strict', policyRanges: 'Exact' } }),
       own('Vpc', defaultName, { spec: { nodeAttachment: {} } }),
       ...all.map(({ name, joined }) =>
         own('NodeNetwork', name, { status: { attachments: [{ vpc: defaultName, addresses: [joined] }] } }),

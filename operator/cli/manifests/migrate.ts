@@ -84,6 +84,8 @@ function report({ objects, remainders, unneeded, kept }: Migrated, { findings, c
   for (const { severity, object = 'output', code, message } of findings)
     progress(severity, `new ${object} (${code}): ${message}`);
   for (const line of linesOf(remainders.filter(({ opens, closes }) => opens || closes))) progress('error', line);
+  const policies = connections?.policies ?? [];
+  for (const { object, effects } of policies) progress('warning', `${object} ${effects.join(' and ')} than before`);
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   const opening = remainders.filter(({ opens }) => opens).length;
   const closing = remainders.filter(({ closes }) => closes).length;
@@ -91,10 +93,16 @@ function report({ objects, remainders, unneeded, kept }: Migrated, { findings, c
   const summary = [
     `${counted(objects.length, 'object')} written${errors > 0 ? `, with ${counted(errors, 'error')}` : ''}`,
     `${counted(remainders.length, 'thing')} to check${changing}`,
+    ...(policies.length > 0
+      ? [`the effect of ${policies.length} ${policies.length === 1 ? 'policy' : 'policies'} may change`]
+      : []),
     ...(unneeded.length > 0 ? [`${counted(unneeded.length, 'value')} not needed (-o json lists them)`] : []),
     ...(kept.length > 0 ? [`${counted(kept.length, 'other object')} to keep`] : []),
   ];
-  progress(errors > 0 ? 'error' : remainders.length + findings.length > 0 ? 'warning' : 'ok', summary.join('; '));
+  progress(
+    errors > 0 ? 'error' : remainders.length + findings.length + policies.length > 0 ? 'warning' : 'ok',
+    summary.join('; '),
+  );
   if (connections) tellEffect(connections, opening + closing > 0);
 }
 

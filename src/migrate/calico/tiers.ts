@@ -1,6 +1,7 @@
 /** Puts Calico's policies into the order of their tiers, and writes them. */
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { compare } from '../../model/precedence.ts';
+import { keptPolicies } from '../kept-policies.ts';
 import type { Migration } from '../migration.ts';
 import { writePolicies } from '../policies.ts';
 import { mayMeet } from '../rule-meeting.ts';
@@ -24,16 +25,31 @@ export interface Ordered {
   readonly tier: string;
   readonly order: number;
   readonly rules: readonly Rule[];
+  /** It is a standard NetworkPolicy, which stays in the cluster. */
+  readonly isKept?: true;
 }
 
 const byOrder = (a: { readonly order: number }, b: { readonly order: number }): number =>
   a.order === b.order ? 0 : a.order - b.order;
 
 /** What today's Calico compares if the orders are equal. Earlier releases compared only names. */
-const tieBreaker = ({ policy: { from, namespace = '' } }: Ordered): string => `${from.name}/${namespace}/${from.kind}`;
+const tieBreaker = ({ policy: { from, namespace = '' }, isKept }: Ordered): string =>
+  `${from.name}/${namespace}/${isKept ? 'Kubernetes' : ''}${from.kind}`;
+
+/** The standard NetworkPolicies whose place matters, because a Calico policy of the same order denies or passes traffic of their pods. */
+function tiedWithKubernetes(migration: Migration, all: readonly Ordered[]): readonly Ordered[] {
+  const denials = all
+    .filter(({ tier, order }) => tier === 'default' && order === ORDER_OF_KUBERNETES)
+    .flatMap(({ rules }) => rules.filter(({ allows }) => !allows));
+  return keptPolicies(migration)
+    .filter(({ rules }) => rules.some((rule) => denials.some((denial) => mayMeet(rule, denial))))
+    .map((kept) => ({ ...kept, tier: 'default', order: ORDER_OF_KUBERNETES, isKept: true }));
+}
 
 export function writeTiers(migration: Migration, unsorted: readonly Ordered[]): void {
-  const all = unsorted.toSorted((a, b) => byOrder(a, b) || compare(tieBreaker(a), tieBreaker(b)));
+  const all = [...unsorted, ...tiedWithKubernetes(migration, unsorted)].sort(
+    (a, b) => byOrder(a, b) || compare(tieBreaker(a), tieBreaker(b)),
+  );
   const membersOf = (name: string): readonly Ordered[] => all.filter(({ tier }) => tier === name);
   const names = new Set(['default', ...all.map(({ tier }) => tier)]);
   for (const tier of migration.of('Tier')) if (!names.has(tier.name)) tier.unneeded('No converted policy is in it.');
@@ -43,7 +59,10 @@ export function writeTiers(migration: Migration, unsorted: readonly Ordered[]): 
   const at = tiers.findIndex(({ name }) => name === 'default');
   const earlier = tiers.slice(0, at).map(inFront);
   const later = inOneList(tiers.slice(at + 1).map(rulesToEnd), [], 'Allow');
-  const policies = [...earlier.flatMap((each) => each.policies), ...tiers[at]!.policies];
+  const policies = [
+    ...earlier.flatMap((each) => each.policies),
+    ...membersOf('default').flatMap(({ policy, isKept }) => (isKept ? [] : policy)),
+  ];
   migration.former = { tiers };
   writePolicies(migration, policies, ofDefaultTier(migration, membersOf('default'), later), {
     earlier: earlier.map(({ rules }) => rules),
@@ -107,22 +126,29 @@ function ofDefaultTier(migration: Migration, members: readonly Ordered[], later:
   const hasBaseline = migration.current.some(
     ({ kind, value }) => kind === 'BaselineAdminNetworkPolicy' || (value as ManifestObject).spec?.tier === 'Baseline',
   );
-  const rules = members.flatMap(({ order, rules: own }) =>
+  const rules = members.flatMap(({ order, isKept, rules: own }) =>
     own.flatMap((rule) => {
       if (rule.passes && hasBaseline) rule.field.note("It now also skips Kubernetes' policies of tier Baseline.", true);
-      return (rule.passes ? followed(rule, later, 'Allow') : [rule]).map((each) => ({ order, rule: each }));
+      return (rule.passes ? followed(rule, later, 'Allow') : [rule]).map((each) => ({ order, isKept, rule: each }));
     }),
   );
   return rules.flatMap(({ order, rule }, at) => {
-    if (rule.allows || order <= ORDER_OF_KUBERNETES) return [rule];
+    if (rule.allows) return [rule];
+    const keptBefore = rules.filter((each, index) => index < at && each.isKept && mayMeet(rule, each.rule));
+    if (order <= ORDER_OF_KUBERNETES && keptBefore.length === 0) return [rule];
     if (!rules.some((each, index) => index > at && each.rule.allows && mayMeet(rule, each.rule))) {
       rule.field.unneeded('No later rule allows anything, and what no rule allows is dropped.');
       return [];
     }
-    rule.field.note(
-      'It now also denies what a NetworkPolicy of Kubernetes allows: those came first in Calico.',
-      'less',
-    );
+    for (const kept of keptBefore)
+      kept.rule.field.note(
+        'It comes before a Deny rule of Calico, so a ClusterNetworkPolicy repeats it. If you edit the rule, edit that copy too.',
+      );
+    if (order > ORDER_OF_KUBERNETES)
+      rule.field.note(
+        'It now also denies what a NetworkPolicy of Kubernetes allows: those came first in Calico.',
+        'less',
+      );
     return [rule];
   });
 }

@@ -27,18 +27,19 @@ import {
   standIns,
 } from './reach-probes.ts';
 
+/** Whether a connection is allowed, and by which policies. */
+export type Decision = Omit<PolicyVerdict, 'isUnsure'>;
+
 /** The policies of one pod in one direction. */
 export interface Judgement {
   readonly mentions: readonly Mention[];
-  allows(attempt: Attempt): boolean;
+  verdict(attempt: Attempt): Decision;
 }
 
 export type Judge = (pod: PartyPod, direction: Direction) => Judgement;
 
 /** Judges as Subnetes does. */
-export function judgeOf(
-  world: World<Inputs>,
-): (pod: PartyPod, direction: Direction) => Judgement & { verdict(attempt: Attempt): PolicyVerdict } {
+export function judgeOf(world: World<Inputs>): Judge {
   const selecting = new Map<PartyPod, Selecting>();
   return (pod, direction) => {
     const among = getOrCreate(selecting, pod, () => policiesSelecting(world, pod));
@@ -46,7 +47,6 @@ export function judgeOf(
     return {
       mentions: mentionsIn(world, pod, direction, among),
       verdict,
-      allows: (attempt) => verdict(attempt).isAllowed,
     };
   };
 }
@@ -89,6 +89,8 @@ export interface ReachQuestion {
   /** An address of the pods' network. */
   readonly podAddress: string;
   readonly tick?: Tick | undefined;
+  /** Called for each tried connection whose verdict changes. */
+  readonly onChange?: (before: Decision, after: Decision) => void;
 }
 
 /** How often a selector may be tested in all, which keeps the work to about a minute. */
@@ -166,7 +168,9 @@ class Comparison {
       const cells = portProbes(ports, to.pod).map(({ name, protocol, port }) => {
         this.#step();
         const attempt = { from, to, protocol, port };
-        return { port: name, was: before.allows(attempt), is: after.allows(attempt) };
+        const [was, is] = [before.verdict(attempt), after.verdict(attempt)];
+        if (was.isAllowed !== is.isAllowed) this.#question.onChange?.(was, is);
+        return { port: name, was: was.isAllowed, is: is.isAllowed };
       });
       return { names, cells };
     });

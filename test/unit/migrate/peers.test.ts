@@ -366,3 +366,101 @@ describe('a migration marks', () => {
     assert.equal(marksOf(migrate('calico', objects(ofNodes))), 'more');
   });
 });
+
+describe('a migration of policies that depend on others', () => {
+  const clusterwide = (fields: string, name = 'all') =>
+    object('cilium.io/v2', 'CiliumClusterwideNetworkPolicy', name, `spec: {${fields}}`);
+  const standard = (name: string, fields: string) =>
+    object('networking.k8s.io/v1', 'NetworkPolicy', `${name}, namespace: shop`, `spec: {${fields}}`);
+  const workloads = [deployment('web'), deployment('db')];
+  const podCidrs = ['10.244.0.0/16'];
+
+  for (const rules of ['egress', 'egress: [{toEntities: [all]}], egressDeny'])
+    for (const more of ['100.64.0.0/10', '198.19.192.0/18'])
+      it(`keeps the verdict for nodes with ${rules} for public ranges except ${more}`, () => {
+        const policy = clusterwide(
+          `endpointSelector: {}, ${rules}: [{toCIDRSet: [{cidr: 0.0.0.0/0, except: [10.0.0.0/8, ${more}]}]}]`,
+        );
+        assert.deepEqual(
+          said(migrate('cilium', objects(...workloads, policy), { podCidrs, joinCidrs: ['198.19.128.0/18'] })),
+          [],
+        );
+      });
+
+  const closers = {
+    'a Cilium policy': cilium('ingress: [{}]', 'closed'),
+    'a cluster-wide policy': clusterwide('endpointSelector: {}, ingress: [{}]', 'closed'),
+    'a NetworkPolicy': standard('closed', 'podSelector: {}'),
+    'a NetworkPolicy for some of the pods': standard('closed', 'podSelector: {matchLabels: {zone: a}}'),
+    'a NetworkPolicy for other pods': standard('closed', 'podSelector: {matchLabels: {app: db}}'),
+  };
+  for (const [title, closer] of Object.entries(closers))
+    it(`keeps the clients of additive rules beside ${title}`, () => {
+      for (const peer of [
+        'fromEntities: [all]',
+        'fromEntities: [remote-node]',
+        'fromCIDR: [192.0.2.0/24, "2001:db8::/32"]',
+      ]) {
+        const rule = `enableDefaultDeny: {ingress: false}, ingress: [{${peer}, toPorts: [{ports: [{port: "80"}]}]}]`;
+        for (const additive of [cilium(rule), clusterwide(`endpointSelector: {}, ${rule}`)])
+          assert.deepEqual(
+            said(migrate('cilium', objects(...workloads, closer, additive), { podCidrs })),
+            [],
+            additive,
+          );
+      }
+    });
+
+  it('needs no ClusterNetworkPolicy for additive rules of isolated pods', () => {
+    const additive = cilium(
+      'enableDefaultDeny: {ingress: false, egress: false}, ingress: [{fromEndpoints: [{}]}], egress: [{toEndpoints: [{}]}]',
+    );
+    const outcome = migrate(
+      'cilium',
+      objects(standard('closed', 'podSelector: {}, policyTypes: [Ingress, Egress]'), additive),
+    );
+    assert.deepEqual(
+      [outcome.objects.map(({ kind }) => kind), left(outcome), said(outcome)],
+      [['NetworkPolicy'], [], []],
+    );
+  });
+
+  it("lets names decide between Calico's order 1000 and a NetworkPolicy, and reports the tie", () => {
+    const actions = (...names: string[]) => {
+      const allowing = names.map((name, index) =>
+        standard(
+          name,
+          `podSelector: {}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 192.0.${index}.0/24}}]}]`,
+        ),
+      );
+      const outcome = migrate(
+        'calico',
+        objects(
+          ...workloads,
+          ...allowing,
+          calico('order: 1000, types: [Egress], egress: [{action: Deny}]', 'the-rest'),
+        ),
+      );
+      assert.match(JSON.stringify(outcome.remainders), /has the same order/);
+      assert.deepEqual(said(outcome), []);
+      return JSON.stringify(outcome.objects).match(/Accept|Deny/g) ?? [];
+    };
+    assert.deepEqual(actions('allow-out'), []);
+    assert.deepEqual(actions('web-out'), ['Deny']);
+    assert.deepEqual(actions('allow-out', 'web-out'), ['Accept', 'Deny']);
+  });
+
+  it('names each policy whose effect changes, and no other', () => {
+    const node = object('v1', 'Node', 'n1', 'status: {addresses: [{type: InternalIP, address: 203.0.113.1}]}');
+    const input = objects(
+      node,
+      clusterwide('endpointSelector: {}, egress: [{toCIDR: [203.0.113.0/24]}]'),
+      cilium('egress: [{toCIDR: [192.0.2.0/24]}]'),
+      cilium('egress: [{icmps: [{fields: [{type: 8}]}]}]', 'ping'),
+    );
+    assert.deepEqual(migrate('cilium', input).check().connections?.policies, [
+      { object: 'CiliumClusterwideNetworkPolicy/all', effects: ['allows more'] },
+      { object: 'CiliumNetworkPolicy/shop/ping', effects: ['may allow less'] },
+    ]);
+  });
+});
