@@ -58,14 +58,14 @@ export interface Delivery {
 
 /**
  * The folders within `roots` that an object deploys.
- * @param origin where the object was read. A path that leads back there means another repository, or adds nothing.
+ * @param origin where the object was read. A path that leads back there usually means another repository, or adds nothing.
  * @param known the objects that were read so far
  */
 export function deliveriesOf(
   object: ManifestObject,
-  origin: string,
+  origin: Input,
   roots: readonly string[],
-  known: () => readonly ManifestObject[],
+  known: readonly ManifestObject[],
 ): readonly Delivery[] {
   if (roots.length === 0) return [];
   const spec = isFields(object.spec) ? object.spec : {};
@@ -74,7 +74,8 @@ export function deliveriesOf(
     if (typeof path !== 'string') return [];
     const folders = foldersAt(path);
     if (folders.length === 0) return [{ inputs: [], ignored: [], outside: path }];
-    return folders.filter((folder) => !isWithin(origin, folder)).map(by);
+    const mayLeadBack = !origin.overlay && changesOwnFolder(spec, path);
+    return folders.filter((folder) => mayLeadBack || !isWithin(origin.path, folder)).map(by);
   };
   const ofApplication = ({ source, sources = source, destination }: Fields): readonly Delivery[] =>
     [sources]
@@ -85,7 +86,7 @@ export function deliveriesOf(
   switch (`${object.kind}.${groupOf(object)}`) {
     case 'Kustomization.kustomize.toolkit.fluxcd.io':
       return deliver(spec, (folder) =>
-        byFlux(folder, spec, isFields(spec.postBuild) ? variablesOf(name, spec.postBuild, known()) : undefined),
+        byFlux(folder, spec, isFields(spec.postBuild) ? variablesOf(object, spec.postBuild, known) : undefined),
       );
     case 'Application.argoproj.io':
       return ofApplication(spec);
@@ -97,6 +98,10 @@ export function deliveriesOf(
       return [];
   }
 }
+
+/** Whether a Flux Kustomization inside the folder that it deploys changes that folder. The path `./` is usually that of another repository. */
+const changesOwnFolder = ({ patches, postBuild, components }: Fields, path: string): boolean =>
+  Boolean(patches ?? postBuild ?? components) && !/^[./]*$/.test(path);
 
 /** Such a path counts from the top of the repository, which is `root` or a folder above it. */
 function folderAt(path: string, root: string): string | undefined {
@@ -110,8 +115,13 @@ function folderAt(path: string, root: string): string | undefined {
 function byFlux(folder: string, spec: Fields, variables: Variables | undefined): Delivery {
   const { targetNamespace: namespace, namePrefix, nameSuffix, patches, commonMetadata } = spec;
   const labels = isFields(commonMetadata) && commonMetadata.labels ? [{ pairs: commonMetadata.labels }] : undefined;
-  const components = [spec.components ?? []].flat().map((path) => join(folder, String(path)));
-  const overlay = { resources: rootsIn(folder), components, namespace, namePrefix, nameSuffix, patches, labels };
+  const components = [spec.components ?? []]
+    .flat()
+    .map((path) => join(folder, String(path)))
+    .filter((path) => !spec.ignoreMissingComponents || isFolder(path));
+  // In a folder without a kustomization, Flux reads only YAML files, and its sources omit the configuration of SOPS.
+  const resources = rootsIn(folder).filter((path) => !/\.json$|(^|\/)\.sops\.yaml$/i.test(path));
+  const overlay = { resources, components, namespace, namePrefix, nameSuffix, patches, labels };
   return {
     inputs: overlay.resources.length > 0 ? [{ path: folder, overlay, variables }] : [],
     ignored: (variables?.unread ?? []).map((source) => `${source} of Flux's postBuild`),

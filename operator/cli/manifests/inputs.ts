@@ -3,6 +3,7 @@ import { createReadStream, readFileSync } from 'node:fs';
 import { type ManifestDocument, type ManifestFile, readManifest } from '../../../src/manifests/documents.ts';
 import { withNamespace } from '../../../src/manifests/namespaces.ts';
 import { paced } from '../../../src/manifests/tick.ts';
+import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { UsageError } from '../errors.ts';
 import { doing } from '../report.ts';
 import { type Input, sourcesOf } from './folders.ts';
@@ -15,6 +16,8 @@ export interface NamedManifest extends ManifestFile {
   readonly text: string;
   /** The text is the output of kustomize for the folder `file`. */
   readonly isBuilt: boolean;
+  /** The folder could not be built, so its objects are missing. */
+  readonly hasFailed?: true;
 }
 
 /** Reading takes about 30 times as much memory. */
@@ -23,19 +26,27 @@ const MAX_BYTES = MAX_MIB * 2 ** 20;
 
 const needsBuild = ({ path }: Input): boolean => path !== '-' && isFolder(path);
 
-/** Reads the inputs of one command. */
+/** Reads the inputs of one command. It reads or builds each of them only once. */
 export class InputReader {
   #bytes = 0;
+  readonly #contents = new Map<string, Promise<Buffer | Error>>();
+  readonly #manifests = new Map<string, NamedManifest>();
 
   /** The manifest of each input, or the error of its build. @throws UsageError if a file can't be read, or all are too large */
   async read(inputs: readonly Input[]): Promise<readonly (NamedManifest | Error)[]> {
     const contents: (Buffer | Error)[] = [];
     // All before the first is parsed, so that too much input is refused at once.
-    for (const input of inputs) contents.push(await this.#contentOf(input));
+    for (const input of inputs)
+      contents.push(
+        await getOrCreate(this.#contents, JSON.stringify([input.path, input.overlay]), () => this.#contentOf(input)),
+      );
     const step = paced(() => doing(`reading ${inputs.length} files`));
     return contents.map((content, index) => {
       step();
-      return content instanceof Error ? content : parsed(inputs[index]!, content);
+      const input = inputs[index]!;
+      return content instanceof Error
+        ? content
+        : getOrCreate(this.#manifests, JSON.stringify(input), () => parsed(input, content));
     });
   }
 

@@ -5,6 +5,7 @@ import { corrected, corrections } from '../../../src/manifests/fix.ts';
 import { knownKind } from '../../../src/manifests/server/kinds.ts';
 import { type LintFinding, lint } from '../../../src/preview/lint/lint.ts';
 import { doing, marked, progress, result } from '../report.ts';
+import { kustomizationIn } from './kustomize.ts';
 import { type NamedManifest, readFiles, readManifests, tellAssumed } from './manifest-files.ts';
 import { sarif } from './sarif.ts';
 
@@ -18,7 +19,7 @@ export interface LintFlags {
 /** Checks the manifests below some paths. */
 export async function lintFiles(paths: readonly string[], flags: LintFlags): Promise<number> {
   if (flags.fix) await fixFiles(await readFiles(paths));
-  const manifests = await readManifests(paths);
+  const manifests = (await readManifests(paths)).map(withBuildFinding);
   tellAssumed(manifests, 'default', 'write it into them or into a kustomization');
   const all = lint(manifests, () => doing('checking the objects'));
   // Notes have a list of their own, so that a script can take an empty `findings` for "no mistakes".
@@ -34,6 +35,12 @@ export async function lintFiles(paths: readonly string[], flags: LintFlags): Pro
       [...all.map(line), summary(manifests, findings, counts)].join('\n'),
     );
   return errors > 0 || (flags.strict && findings.length > 0) ? 1 : 0;
+}
+
+function withBuildFinding(manifest: NamedManifest): NamedManifest {
+  if (!manifest.hasFailed) return manifest;
+  const place = { file: kustomizationIn(manifest.file) ?? manifest.file, line: 1, column: 1 };
+  return { ...manifest, unreadable: [{ place, message: "can't be built, so its objects were not checked" }] };
 }
 
 /** `FILE:LINE:COLUMN`, which editors and terminals open. */

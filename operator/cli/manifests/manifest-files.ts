@@ -12,45 +12,30 @@ import { fieldFindings, type LintFinding, textFindings } from '../../../src/prev
 import { counted, some } from '../../../src/preview/words.ts';
 import { UsageError } from '../errors.ts';
 import { doing, progress } from '../report.ts';
-import { deliveriesOf, type Input, manifestsBelow, programsBelow, rootsIn, sourcesOf } from './folders.ts';
+import { type Deployed, readDeployed } from './deployed-inputs.ts';
+import { type Input, manifestsBelow, programsBelow, rootsIn, sourcesOf } from './folders.ts';
 import { InputReader, type NamedManifest } from './inputs.ts';
 import { isComponent, isFolder, kustomizationIn } from './kustomize.ts';
 
 export type { NamedManifest };
 
-/** Reads what the paths deploy. @throws UsageError when a path holds nothing, a build fails, or they are too large */
+/** Reads what the paths deploy. @throws UsageError when a path holds nothing, every build fails, or they are too large */
 export async function readManifests(paths: readonly string[]): Promise<readonly NamedManifest[]> {
   // Among other files, as from a shell's pattern, a kustomization would repeat their objects.
   const [only] = paths.length === 1 ? paths : [];
   if (only && kustomizationIn(dirname(only)) === normalize(only)) return readManifests([dirname(only)]);
-  const reader = new InputReader();
   const found = paths.flatMap((path) => manifestsIn(path, rootsIn)).map((path): Input => ({ path }));
-  const results = new Map<Input, NamedManifest | Error>();
-  const read = async (inputs: readonly Input[]): Promise<void> => {
-    for (const [index, result] of (await reader.read(inputs)).entries()) results.set(inputs[index]!, result);
-  };
-  await read(found);
   const folders = paths.filter(isFolder);
-  const [delivered, replaced, ignored] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  const outside = new Set<string>();
-  const objectsOf = (result: NamedManifest | Error): readonly ManifestObject[] =>
-    result instanceof Error ? [] : result.documents.map(({ object }) => object);
-  const known = (): readonly ManifestObject[] => [...results.values()].flatMap(objectsOf);
-  // The loop also visits what it adds, because a delivered folder may deliver others.
-  for (const [{ path }, result] of results) {
-    const objects = objectsOf(result);
-    for (const delivery of objects.flatMap((object) => deliveriesOf(object, path, folders, known))) {
-      const inputs = delivery.inputs.filter((input) => !delivered.has(keyOf(input)));
-      for (const input of inputs) delivered.add(keyOf(input));
-      for (const source of inputs.flatMap(sourcesOf)) replaced.add(resolve(source));
-      for (const setting of delivery.ignored) ignored.add(setting);
-      if (delivery.outside !== undefined) outside.add(delivery.outside);
-      await read(inputs);
-    }
-  }
-  for (const input of found) if (replaced.has(resolve(input.path))) results.delete(input);
-  const manifests = [...results.values()].map(unlessFailed);
+  const deployed = await readDeployed(found, folders);
+  const results = withoutUnusedOverlays(deployed.results);
+  const failures = [...results.values()].filter((result) => result instanceof Error);
+  const messages = [...new Set(failures.map(({ message }) => message))];
+  if (failures.length > 0 && failures.length === results.size) throw new UsageError(messages.join('\n'));
+  const manifests = [...results].map(([{ path }, result]) => (result instanceof Error ? unbuilt(path) : result));
   refuseAlternatives(manifests);
+  for (const message of messages) progress('error', message);
+  const ignored = new Set(deployed.deliveries.flatMap((delivery) => delivery.ignored));
+  const outside = new Set(deployed.deliveries.flatMap((delivery) => delivery.outside ?? []));
   for (const setting of ignored)
     progress('warning', `${setting} is not applied here, so the deployed objects may differ`);
   if (outside.size > 0)
@@ -62,8 +47,40 @@ export async function readManifests(paths: readonly string[]): Promise<readonly 
   return manifests;
 }
 
-/** The values of variables are no part of it: they could grow for ever between two folders that deliver each other. */
-const keyOf = ({ variables, ...input }: Input): string => JSON.stringify([input, variables?.owner]);
+const unbuilt = (file: string): NamedManifest => ({
+  file,
+  text: '',
+  isBuilt: true,
+  hasFailed: true,
+  documents: [],
+  unreadable: [],
+  ignored: [],
+  others: 0,
+});
+
+/** Ends the output of a command with the folders that its result lacks. @returns whether there are any */
+export function tellUnbuilt(manifests: readonly NamedManifest[]): boolean {
+  const folders = manifests.filter(({ hasFailed }) => hasFailed).map(({ file }) => file);
+  if (folders.length > 0) progress('error', `the result is incomplete, because ${some(folders)} could not be built`);
+  return folders.length > 0;
+}
+
+const identityOf = (object: ManifestObject): string => `${object.apiVersion} ${nameOf(object)}`;
+
+/** Leaves out each kustomization that nothing deploys, if it shares a base with one that Flux deploys and builds the same objects. */
+function withoutUnusedOverlays(results: Deployed['results']): Deployed['results'] {
+  const builtBy = (result: NamedManifest | Error): readonly string[] =>
+    result instanceof Error || !result.isBuilt ? [] : result.documents.map(({ object }) => identityOf(object));
+  const byFlux = [...results].filter(([{ overlay }]) => overlay);
+  const objects = new Set(byFlux.flatMap(([, result]) => builtBy(result)));
+  const sources = new Set(byFlux.flatMap(([input]) => sourcesOf(input)));
+  const isUnused = (input: Input, result: NamedManifest | Error): boolean =>
+    !input.overlay &&
+    input.namespace === undefined &&
+    builtBy(result).some((id) => objects.has(id)) &&
+    sourcesOf(input).some((path) => sources.has(path));
+  return new Map([...results].filter(([input, result]) => !isUnused(input, result)));
+}
 
 /** Every file below the paths as it is written, whatever a kustomization makes of it. */
 export async function readFiles(paths: readonly string[]): Promise<readonly NamedManifest[]> {
@@ -87,7 +104,7 @@ function refuseAlternatives(manifests: readonly NamedManifest[]): void {
   const first = new Map<string, { readonly file: string; readonly spec: unknown }>();
   for (const { file, documents } of manifests.filter(({ isBuilt }) => isBuilt))
     for (const { object } of documents) {
-      const id = `${object.apiVersion} ${nameOf(object)}`;
+      const id = identityOf(object);
       const other = first.get(id);
       if (other && !isDeepStrictEqual(other.spec, object.spec))
         throw new UsageError(

@@ -12,7 +12,7 @@ import { UsageError } from '../errors.ts';
 import { usualNetwork } from '../install/usual-network.ts';
 import { tellReach } from '../reach.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
-import { objectsIn, readManifests } from './manifest-files.ts';
+import { objectsIn, readManifests, tellUnbuilt } from './manifest-files.ts';
 
 export type { PluginName };
 
@@ -47,7 +47,7 @@ export async function migrate(plugin: PluginName, paths: readonly string[], flag
     if (objects.length > 0) print('stdout', migrated.manifest().trimEnd());
     report(migrated, checked);
   }
-  return checked.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
+  return tellUnbuilt(manifests) || checked.findings.some(({ severity }) => severity === 'error') ? 1 : 0;
 }
 
 function networks(flag: string, texts: readonly string[] | undefined): readonly string[] | undefined {

@@ -20,7 +20,7 @@ import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, progress, result } from '../report.ts';
 import { type ObservationFlags, readFlows, watchFor } from '../traffic/observe.ts';
-import { readManifests, tellAssumed } from './manifest-files.ts';
+import { readManifests, tellAssumed, tellUnbuilt } from './manifest-files.ts';
 import { type ApplyFlags, mannerOf, planInput, readAsCluster } from './plan-input.ts';
 
 /** Flags of the command. */
@@ -65,6 +65,7 @@ export async function planFiles(
   const flows = observation && flowChanges(comparison.before, comparison.after, observation, tick);
   for (const warning of [...warnings, ...(planned.notes ?? [])]) progress('warning', warning);
   result(flags.output, flows ? { ...planned, flows } : planned, text(planned, flows));
+  if (tellUnbuilt(manifests)) return 1;
   return planned.objects.length + planned.rows.length === 0 ? 0 : 2;
 }
 

@@ -3,7 +3,7 @@ import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
 
 export interface Variables {
-  /** The name of the Kustomization. */
+  /** The namespace and name of the Kustomization. */
   readonly owner: string;
   readonly values: Fields;
   /** The Secrets, and the ConfigMaps that the files lack. */
@@ -12,25 +12,35 @@ export interface Variables {
 
 /** A later source wins, and `substitute` wins over all. */
 export function variablesOf(
-  owner: string,
+  { metadata }: ManifestObject,
   { substitute, substituteFrom }: Fields,
   objects: readonly ManifestObject[],
 ): Variables {
   const values = {};
   const unread: string[] = [];
   for (const { kind, name } of [substituteFrom].flat().filter(isFields)) {
-    const source = objects.find((each) => each.kind === kind && each.metadata.name === name);
+    const named = objects.filter((each) => each.kind === kind && each.metadata.name === name);
+    // Flux looks in the Kustomization's namespace. A manifest without a namespace may be applied to any.
+    const source =
+      named.find((each) => each.metadata.namespace === metadata.namespace) ??
+      named.find((each) => !each.metadata.namespace || !metadata.namespace);
     if (kind === 'ConfigMap' && isFields(source?.data)) Object.assign(values, source.data);
     else unread.push(`${kind} ${name}`);
   }
-  return { owner, values: { ...values, ...(isFields(substitute) ? substitute : {}) }, unread };
+  return {
+    owner: `${metadata.namespace ?? ''}/${metadata.name}`,
+    values: { ...values, ...(isFields(substitute) ? substitute : {}) },
+    unread,
+  };
 }
 
 /** Replaces variables and their defaults in the output of kustomize. A variable without either stays, so that messages show its name. */
 export function substituted(text: string, { values }: Variables): string {
   const replace = (whole: string, name: string | undefined, fallback: string | undefined): string => {
     if (name === undefined) return '$';
-    return Object.hasOwn(values, name) ? String(values[name]) || (fallback ?? '') : (fallback ?? whole);
+    return Object.hasOwn(values, name)
+      ? String(values[name]).replaceAll('\n', '') || (fallback ?? '')
+      : (fallback ?? whole);
   };
   const isExempt = (object: string): boolean =>
     /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: disabled$/m.test(object);

@@ -118,6 +118,66 @@ describe('a folder of manifests', function () {
     assert.match(said, /Secret keys of Flux's postBuild is not applied/);
   });
 
+  const planned = (said: string) => said.match(/(?<=\+ NetworkPolicy\/)\S+/g)?.sort();
+  const withVariable = closed.replace('closed', `"\${A}"`);
+  const patching = (spec: string, name = '.*') =>
+    `patches: [${JSON.stringify({ target: { kind: 'Kustomization', name }, patch: flux('any', spec) })}]`;
+
+  for (const top of ['a/top.yaml', 'z/top.yaml', 'apps/top.yaml'])
+    it(`is read with the changes that ${top} makes in other Kustomizations`, async () => {
+      await write({
+        [top]: flux(
+          'top',
+          `path: ./apps, ${patching('path: ./web/live, targetNamespace: shop, postBuild: {substitute: {A: a}}', 'web')}`,
+        ),
+        'apps/kustomization.yaml': `resources: [web.yaml, ${top.startsWith('apps') ? 'top.yaml' : ''}]`,
+        'apps/web.yaml': flux('web', 'path: ./web/test'),
+        'web/test/closed.yaml': closed,
+        'web/live/closed.yaml': withVariable,
+        'web/live/settings.json': '{"a": 1}',
+      });
+      const said = run('plan .');
+      assert.deepEqual(planned(said), ['shop/a'], said);
+    });
+
+  it("takes Flux's variables from the right namespace, also if a later folder deploys them", async () => {
+    const team = (name: string) => ({
+      [`flux/${name}.yaml`]: [
+        flux(
+          `web, namespace: ${name}`,
+          'path: ./web, components: [gone], ignoreMissingComponents: true, postBuild: {substituteFrom: [{kind: ConfigMap, name: all}]}',
+        ),
+        flux(
+          `settings, namespace: ${name}`,
+          `path: ./settings, targetNamespace: ${name}, postBuild: {substitute: {TEAM: ${name}}}`,
+        ),
+      ].join('---\n'),
+    });
+    await write({
+      ...team('red'),
+      ...team('blue'),
+      'settings/all.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {A: "\${TEAM}"}}`,
+      'web/closed.yaml': withVariable,
+    });
+    const said = run('plan .');
+    assert.deepEqual(planned(said), ['default/blue', 'default/red'], said);
+  });
+
+  it('is read without an overlay that Flux does not deploy, and without a part that cannot be built', async () => {
+    await write({
+      'flux.yaml': [flux('keys', 'path: ./keys'), flux('web', 'path: ./live')].join('---\n'),
+      'keys/kustomization.yaml': 'generators: [plugin.yaml]',
+      'keys/plugin.yaml': object('viaduct.ai/v1', 'ksops', 'keys', ''),
+      'base/kustomization.yaml': 'namespace: shop\nresources: [all.yaml]',
+      'base/all.yaml': `${closed}---\n${ban}`,
+      'live/kustomization.yaml': 'resources: [../base]',
+      'test/kustomization.yaml': 'resources: [../base]',
+    });
+    assert.match(run('lint .'), /^1 .*can't build keys.*deploys test.*keys.kustomization.yaml:1.*1 object checked/s);
+    assert.match(run('plan .'), /^1 .*incomplete, because keys.*\+ NetworkPolicy.shop.closed/s);
+    assert.match(run('migrate cilium .'), /^1 .*incomplete, because keys.*name: shop-ban/s);
+  });
+
   it('follows ApplicationSets, and names all that it does not read', async () => {
     const set = (name: string, generator: string, path: string, namespace: string): string =>
       object(

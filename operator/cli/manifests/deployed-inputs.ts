@@ -1,0 +1,93 @@
+/**
+ * Follows the objects of Flux and Argo CD from the top of a repository to the folders that they deploy. A folder that such an object deploys
+ * counts only in that form, because the object may patch what the folder contains, including the objects that deploy further folders.
+ */
+import { resolve } from 'node:path';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { type Delivery, deliveriesOf, type Input, sourcesOf } from './folders.ts';
+import { InputReader, type NamedManifest } from './inputs.ts';
+
+type Results = ReadonlyMap<Input, NamedManifest | Error>;
+
+/** What some paths deploy. */
+export interface Deployed {
+  /** The manifest of each input, or the error of its build. */
+  readonly results: Results;
+  readonly deliveries: readonly Delivery[];
+}
+
+/** Variables can come from a ConfigMap that is deployed later, and that has variables itself. Each pass resolves one more such level. */
+const MAX_PASSES = 5;
+
+const objectsOf = (result: NamedManifest | Error): readonly ManifestObject[] =>
+  result instanceof Error ? [] : result.documents.map(({ object }) => object);
+
+/** The key omits the values of variables, which could grow for ever between two folders that deploy each other. */
+const keyOf = ({ variables, ...input }: Input): string => JSON.stringify([input, variables?.owner]);
+
+const pathsOf = (inputs: readonly Input[]): readonly string[] => inputs.flatMap(sourcesOf).map((path) => resolve(path));
+
+/** @param found the plain files and outermost kustomizations of the paths, of which `folders` are the folders */
+export async function readDeployed(found: readonly Input[], folders: readonly string[]): Promise<Deployed> {
+  const reader = new InputReader();
+  const plain: Results = new Map((await reader.read(found)).map((result, index) => [found[index]!, result]));
+  const versionOf = ({ results }: Deployed): string => JSON.stringify([...results.keys()]);
+  let deployed: Deployed = { results: plain, deliveries: [] };
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    const previous = deployed;
+    deployed = await follow(reader, plain, folders, [...previous.results.values()].flatMap(objectsOf));
+    if (versionOf(deployed) === versionOf(previous)) break;
+  }
+  return deployed;
+}
+
+/** One pass. @param known the objects among which the ConfigMaps with variables are looked up */
+async function follow(
+  reader: InputReader,
+  plain: Results,
+  folders: readonly string[],
+  known: readonly ManifestObject[],
+): Promise<Deployed> {
+  const deliveriesIn = (input: Input, result: NamedManifest | Error): readonly Delivery[] =>
+    objectsOf(result).flatMap((object) => deliveriesOf(object, input, folders, known));
+  const targets = new Map(
+    [...plain].map(([input, result]) => [
+      input,
+      new Set(pathsOf(deliveriesIn(input, result).flatMap(({ inputs }) => inputs))),
+    ]),
+  );
+  const parents = [...targets].filter(([, paths]) => paths.size > 0);
+  const hasParent = (input: Input): boolean =>
+    parents.some(([other, paths]) => other !== input && paths.has(resolve(input.path)));
+  // If the folders deploy each other in a circle, there is no top, and any of them can begin.
+  const isCircle = parents.every(([input]) => hasParent(input));
+  const results = new Map([...plain].filter(([input]) => isCircle || !hasParent(input)));
+  const deliveries: Delivery[] = [];
+  const [seen, replaced] = [new Set<string>(), new Set<string>()];
+  const isReplaced = (input: Input): boolean => plain.has(input) && replaced.has(resolve(input.path));
+
+  const deliver = async (delivery: Delivery): Promise<void> => {
+    deliveries.push(delivery);
+    const inputs = delivery.inputs.filter((input) => !seen.has(keyOf(input)));
+    for (const [index, result] of (await reader.read(inputs)).entries()) {
+      const input = inputs[index]!;
+      seen.add(keyOf(input));
+      results.set(input, result);
+      const paths = new Set(pathsOf([input]));
+      for (const path of result instanceof Error ? [resolve(input.path)] : paths) replaced.add(path);
+      // The parts of a folder that can't be built may be readable by themselves.
+      if (result instanceof Error)
+        for (const [part, own] of plain) if (paths.has(resolve(part.path))) results.set(part, own);
+    }
+  };
+
+  // The loop also visits what it adds.
+  for (const [input, result] of results) {
+    const includesInput = ({ inputs }: Delivery): number =>
+      Number(plain.has(input) && pathsOf(inputs).includes(resolve(input.path)));
+    // A Kustomization that deploys its own folder comes first, because it patches the others in that folder.
+    for (const delivery of deliveriesIn(input, result).toSorted((a, b) => includesInput(b) - includesInput(a)))
+      if (!isReplaced(input)) await deliver(delivery);
+  }
+  return { results: new Map([...results].filter(([input]) => !isReplaced(input))), deliveries };
+}
