@@ -15,6 +15,8 @@ export interface DebianArchives {
   readonly unstable?: string | undefined;
   /** A service that has the archives of earlier days at `ARCHIVE/TIME`. */
   readonly snapshots: string;
+  /** A service that keeps the files of source packages at `NAME/VERSION/FILE`, whatever their date. */
+  readonly sources: string;
   /** A folder with files of the lock, such as the unpacked sources of a release. */
   readonly folder?: string | undefined;
   /** The option of sources.list by which apt trusts the package lists. */
@@ -35,6 +37,7 @@ export async function machineArchives(environment: NodeJS.ProcessEnv = process.e
     'debian-security': urlIn('DEBIAN_SECURITY_MIRROR', environment) ?? besideMirror ?? places['debian-security'],
     unstable: archiveOf('sid', environment),
     snapshots: urlIn('DEBIAN_SNAPSHOTS', environment) ?? places['debian-snapshots'],
+    sources: urlIn('DEBIAN_SOURCES', environment) ?? places['debian-sources'],
     folder: environment.DEBIAN_FILES ? resolve(environment.DEBIAN_FILES) : undefined,
     trust: 'signed-by=/usr/share/keyrings/debian-archive-keyring.gpg',
   };
@@ -71,7 +74,7 @@ function urlIn(variable: string, environment: NodeJS.ProcessEnv): string | undef
  */
 export async function downloadFile(
   archives: DebianArchives,
-  { archive, day }: DebianPackage,
+  { archive, day, name: packageName, version }: DebianPackage,
   { path, sha256 }: ArchiveFile,
   cache: string,
 ): Promise<string> {
@@ -83,6 +86,7 @@ export async function downloadFile(
       `${archives.snapshots}/${archive}/${day}T235959Z`,
     ];
     const urls = roots.flatMap((root) => (root === undefined ? [] : [`${root}/${path.replaceAll('+', '%2b')}`]));
+    if (!name.endsWith('.deb')) urls.push(`${archives.sources}/${packageName}/${version}/${name}`);
     if (archives.folder !== undefined && existsSync(join(archives.folder, name)))
       urls.unshift(pathToFileURL(join(archives.folder, name)).href);
     const answers: string[] = [];

@@ -1,6 +1,6 @@
 // What Debian's archives have today, security updates included. An apt of its own answers, beside the system's: nothing is installed.
 import { mkdtempSync, rmSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { CommandError, run, succeeds } from '../command.ts';
@@ -17,12 +17,20 @@ export class UnresolvableError extends Error {
   override readonly name = 'UnresolvableError';
 }
 
+/** The package lists of one release and architecture. */
+interface Lists {
+  /** The options with which apt uses them. */
+  readonly apt: readonly string[];
+  /** The day on which each archive published its lists, as YYYYMMDD. A mirror can be months behind the clock. */
+  readonly days: Readonly<Partial<Record<DebianPackage['archive'], string>>>;
+}
+
 const patience = { timeout: 300_000 };
 
 export class DebianIndex {
   readonly #archives: DebianArchives;
-  /** The options with which apt uses the lists that were fetched, by release and architecture. */
-  readonly #lists = new Map<string, Promise<readonly string[]>>();
+  /** The lists that were fetched, by release and architecture. */
+  readonly #lists = new Map<string, Promise<Lists>>();
 
   constructor(archives: DebianArchives) {
     this.#archives = archives;
@@ -39,7 +47,10 @@ export class DebianIndex {
         throw new UnresolvableError(`Debian ${suite} now has ${name} ${version}, not ${versions[name]}x`);
     }
     const all = [...named, ...(await this.#newest(suite, architecture, await this.#dependencies(set, architecture)))];
-    return { packages: Object.fromEntries(all.map(entryOf)), sources: [...new Set(all.flatMap(sourceKeysOf))].sort() };
+    return {
+      packages: await this.#entries(suite, architecture, all),
+      sources: [...new Set(all.flatMap(sourceKeysOf))].sort(),
+    };
   }
 
   /** The source packages with these keys. @throws UnresolvableError */
@@ -53,7 +64,13 @@ export class DebianIndex {
 
   /** Every version of these packages. */
   async versions(suite: string, architecture: string, names: readonly string[]): Promise<Packages> {
-    return Object.fromEntries((await this.#stanzas(suite, architecture, names)).map(entryOf));
+    return this.#entries(suite, architecture, await this.#stanzas(suite, architecture, names));
+  }
+
+  async #entries(suite: string, architecture: string, stanzas: readonly Stanza[]): Promise<Packages> {
+    if (stanzas.length === 0) return {};
+    const { days } = await this.#listsOf(suite, architecture);
+    return Object.fromEntries(stanzas.map((stanza) => entryOf(stanza, days)));
   }
 
   async #newest(suite: string, architecture: string, names: readonly string[]): Promise<readonly Stanza[]> {
@@ -68,7 +85,7 @@ export class DebianIndex {
   async #stanzas(suite: string, architecture: string, names: readonly string[]): Promise<readonly Stanza[]> {
     if (names.length === 0) return [];
     const show = architecture === 'source' ? ['showsrc', '--only-source'] : ['show'];
-    const args = [...(await this.#apt(suite, architecture)), ...show, ...new Set(names)];
+    const args = [...(await this.#listsOf(suite, architecture)).apt, ...show, ...new Set(names)];
     const { stdout } = await run('apt-cache', args, { ...patience, env: { LC_ALL: 'C' } }).catch((error: unknown) => {
       if (error instanceof CommandError && error.stderr.includes('No packages found')) return error;
       throw error;
@@ -78,7 +95,7 @@ export class DebianIndex {
 
   async #dependencies({ suite, packages, dependencies }: DebianSet, architecture: string): Promise<readonly string[]> {
     if (dependencies === undefined) return [];
-    const apt = await this.#apt(suite, architecture);
+    const { apt } = await this.#listsOf(suite, architecture);
     if (dependencies === 'all') {
       const install = ['install', '--simulate', '--no-install-recommends', ...packages];
       return (await run('apt-get', [...apt, ...install], patience)).stdout.match(/(?<=^Inst )[^\s:]+/gm) ?? [];
@@ -87,7 +104,7 @@ export class DebianIndex {
     return (stdout.match(/^\w[^\s:]*/gm) ?? []).filter((name) => dependencies.test(name));
   }
 
-  #apt(suite: string, architecture: string): Promise<readonly string[]> {
+  #listsOf(suite: string, architecture: string): Promise<Lists> {
     const key = `${suite}/${architecture}`;
     const lists = this.#lists.get(key) ?? fetchLists(this.#archives, suite, architecture);
     this.#lists.set(key, lists);
@@ -100,11 +117,12 @@ export class DebianIndex {
 export const isOlder = (version: string, other: string): Promise<boolean> =>
   succeeds('dpkg', ['--compare-versions', version, 'lt', other]);
 
-function entryOf(stanza: Stanza): readonly [string, DebianPackage] {
+function entryOf(stanza: Stanza, days: Lists['days']): readonly [string, DebianPackage] {
   const { Package: name = '', Version: version = '', Filename: path, SHA256: sha256 = '' } = stanza;
   const files = path === undefined ? sourceFiles(stanza) : [{ path, sha256 }];
   const archive = files[0]?.path.startsWith('pool/updates/') ? 'debian-security' : 'debian';
-  const day = new Date().toISOString().slice(0, 10).replaceAll('-', '');
+  const day = days[archive];
+  if (day === undefined) throw new Error(`the Release file of the archive ${archive} has no date: use another mirror`);
   const architecture = path === undefined ? 'source' : stanza.Architecture;
   return [`${name}_${version}_${architecture}`, { name, version, archive, day, files }];
 }
@@ -116,7 +134,7 @@ function sourceFiles(stanza: Stanza): readonly ArchiveFile[] {
 
 let listsFolder: string | undefined;
 
-async function fetchLists(archives: DebianArchives, suite: string, architecture: string): Promise<readonly string[]> {
+async function fetchLists(archives: DebianArchives, suite: string, architecture: string): Promise<Lists> {
   if (listsFolder === undefined) {
     const made = mkdtempSync(join(tmpdir(), 'subnetes-apt-'));
     process.once('exit', () => rmSync(made, { recursive: true, force: true }));
@@ -140,7 +158,17 @@ async function fetchLists(archives: DebianArchives, suite: string, architecture:
   ];
   await run('apt-get', [...apt, '-qq', '--error-on=any', 'update'], patience);
   await run('apt-cache', [...apt, 'gencaches'], patience);
-  return apt;
+  return { apt, days: await releaseDays(join(folder, 'lists')) };
+}
+
+async function releaseDays(folder: string): Promise<Lists['days']> {
+  const days: Partial<Record<DebianPackage['archive'], string>> = {};
+  for (const name of (await readdir(folder)).filter((each) => each.endsWith('Release'))) {
+    const date = /^Date: (.+)/m.exec(await readFile(join(folder, name), 'utf8'))?.[1];
+    const archive = /-security_(In)?Release$/.test(name) ? 'debian-security' : 'debian';
+    if (date !== undefined) days[archive] = new Date(date).toISOString().slice(0, 10).replaceAll('-', '');
+  }
+  return days;
 }
 
 function sourcesList(archives: DebianArchives, suite: string, isSource: boolean): string {

@@ -30,7 +30,9 @@ export interface LockedSet {
 
 export interface Lock {
   /** The public addresses. A machine's own mirrors come from its configuration. */
-  readonly places: Readonly<Record<'debian' | 'debian-security' | 'debian-snapshots' | 'conda-forge' | 'npm', string>>;
+  readonly places: Readonly<
+    Record<'debian' | 'debian-security' | 'debian-snapshots' | 'debian-sources' | 'conda-forge' | 'npm', string>
+  >;
   /** The lock files of npm and Go. */
   readonly otherLocks: Readonly<Record<string, readonly string[]>>;
   readonly npm: Readonly<Record<string, { readonly version: string; readonly integrity: string }>>;

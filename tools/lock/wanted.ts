@@ -155,6 +155,7 @@ export const condaSets = {
   kubeadm: ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmRelease}`),
   helm: ['kubernetes-helm>=4,<5'],
   argocd: ['argocd-cli>=3,<4'],
+  talos: ['talosctl>=1.12,<1.14'],
   // Older ones ask for EndpointSlices in a version that Kubernetes has removed.
   coredns: ['coredns>=1.8.4'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;

@@ -66,6 +66,19 @@ describe('the lock', function () {
     assert.deepEqual([await released('unstable'), await released('source')], [['ovn 26.03.1'], ['ovn 26.03.1']]);
   });
 
+  it("records the day of each archive's lists, and not that of the clock", () => {
+    const days = ['ovn_26.03.1_source', 'ovn_25.03.0_all', 'libssl_3.5.10+u1_all'].map(
+      (key) => lockedPackage(lock, key).day,
+    );
+    assert.deepEqual(days, ['20250102', '20250102', '20250203']);
+  });
+
+  it('finds a dropped source package by its version if no snapshot has it', async () => {
+    await cp(join(folder, 'debian/pool/sid/ovn_26.03.1.dsc'), join(folder, 'sources/ovn/26.03.1/ovn_26.03.1.dsc'));
+    await publish(folder, 'sid', ['ovn 26.09.0']);
+    assert.deepEqual(await released('source'), ['ovn 26.03.1']);
+  });
+
   it('gives tests the next version when the locked one is gone, says so each time, and stops a release', async () => {
     await publish(folder, 'sid', ['ovn 26.03.2']);
     assert.deepEqual(await fetched('unstable'), ['ovn 26.03.2']);

@@ -10,6 +10,7 @@ export const localArchives = (folder: string): DebianArchives => ({
   debian: `file:${folder}/debian`,
   'debian-security': `file:${folder}/debian-security`,
   snapshots: `file:${folder}/snapshots`,
+  sources: `file:${folder}/sources`,
   folder: join(folder, 'files'),
   trust: 'trusted=yes',
 });
@@ -35,7 +36,7 @@ export async function publish(folder: string, suite: string, packages: readonly 
     binaries += `${head}${depends}Filename: ${pool}/${stem}.deb\nSize: ${content.length}\nSHA256: ${sha256(content)}\n\n`;
     sources += `${head}Directory: ${pool}\nChecksums-Sha256:\n ${sha256(content)} ${content.length} ${stem}.dsc\n\n`;
   }
-  let release = `Codename: ${suite}\nDate: ${new Date().toUTCString()}\nArchitectures: amd64 arm64\nComponents: main\nSHA256:\n`;
+  let release = `Codename: ${suite}\nDate: ${new Date(isSecurity ? '2025-02-03' : '2025-01-02').toUTCString()}\nArchitectures: amd64 arm64\nComponents: main\nSHA256:\n`;
   const lists = { 'binary-amd64/Packages': binaries, 'binary-arm64/Packages': binaries, 'source/Sources': sources };
   for (const [path, text] of Object.entries(lists)) {
     await write(`dists/${suite}/main/${path}`, text);
