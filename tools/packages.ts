@@ -1,8 +1,11 @@
 // Installs the Debian packages that the test bed needs, when they are missing: "make setup" runs this file.
 import { setTimeout as delay } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { agentPrograms } from './agent-programs.ts';
 import { CommandError, run } from './command.ts';
 import { findProgram } from './download.ts';
+
+const withoutServices = fileURLToPath(new URL('without-services.sh', import.meta.url));
 
 /** Packages that the demo needs, by the names that Debian and Ubuntu share: what the agent calls, runc, and tools. */
 export const demoPackages: readonly string[] = [
@@ -58,7 +61,7 @@ export async function missingPackages(wanted: readonly string[] = packages): Pro
 }
 
 /**
- * Installs what is missing with apt-get. Services that packages would start are not wanted, and the bed does not use them.
+ * Installs what is missing with apt-get. The packages' services are neither started nor enabled, because the bed runs its own.
  * @throws CommandError when apt-get fails
  */
 export async function installPackages(
@@ -71,7 +74,7 @@ export async function installPackages(
   const started = performance.now();
   const sudo = process.getuid?.() === 0 ? [] : ['sudo', '-E'];
   const apt = async (...args: readonly string[]): Promise<void> => {
-    const [program = 'apt-get', ...rest] = [...sudo, 'apt-get', ...args];
+    const [program = 'apt-get', ...rest] = [...sudo, 'sh', withoutServices, 'apt-get', ...args];
     for (let attempt = 1; ; attempt += 1) {
       try {
         await run(program, rest, { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeout: 900_000 });

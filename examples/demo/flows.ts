@@ -21,7 +21,9 @@ export async function startCollector({ manifest, directory, external }: Bed): Pr
 /** Whether the collector was told of packets that one pod sent to another; answers 1 if not. */
 export async function toldFlows(flows: string, screen: Screen, from: DemoPod, to: DemoPod): Promise<number> {
   const filter = `src ip ${from.ipv4} and dst ip ${to.ipv4}`;
-  const command = ['-q', '-R', flows, '-A', 'srcip,dstip', filter];
+  // The format has no start time, because nfdump 1.7.1 misreads the relative times in Open vSwitch's IPFIX records as dates in 1970.
+  const format = 'fmt:%sa %da %pkt %byt';
+  const command = ['-q', '-R', flows, '-A', 'srcip,dstip', '-o', format, filter];
   const ends = new RegExp(`${from.ipv4} +${to.ipv4} `);
   let said = '';
   const met = await eventually('the flow is told', 60, async () => {
@@ -30,7 +32,7 @@ export async function toldFlows(flows: string, screen: Screen, from: DemoPod, to
     return ends.test(said);
   }).catch(() => false);
   screen.command(
-    `nfdump -R flows -A srcip,dstip '${filter}'   # start, duration, source, destination, packets, bytes`,
+    `nfdump -R flows -A srcip,dstip -o '${format}' '${filter}'   # source, destination, packets, bytes`,
     said,
   );
   screen.text(`${met ? '✓' : '✗'}  the nodes ${met ? 'told' : 'have NOT told'} what ${from.name} sent to ${to.name}`);

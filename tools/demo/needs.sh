@@ -34,4 +34,10 @@ fi
 case $(stat --file-system --format=%T "${TMPDIR:-/tmp}" 2>/dev/null) in
 overlay* | nfs*) lacks "${TMPDIR:-/tmp} cannot hold the overlays of containers. Set TMPDIR to a folder on a local disk." ;;
 esac
+# With cgroup v2, containerd takes an inotify instance for each container, and all of root's programs share the limit.
+if [ "$(stat --file-system --format=%T /sys/fs/cgroup 2>/dev/null)" = cgroup2fs ]; then
+  instances=$(cat /proc/sys/fs/inotify/max_user_instances 2>/dev/null)
+  [ "${instances:-512}" -ge 512 ] ||
+    lacks "Its containers need more than $instances inotify instances: sudo sysctl fs.inotify.max_user_instances=1024"
+fi
 exit $missing

@@ -38,6 +38,9 @@ need "$engine" kind node npm
 if [ "$engine" = podman ] && [ "$(podman info --format '{{.Host.Security.Rootless}}')" = true ]; then
   fail 'Open vSwitch needs more rights than rootless podman has. Run it as root, or on a Mac after "podman machine set --rootful"'
 fi
+if [ "$engine" = docker ] && [ -z "${IMAGES:-}" ] && ! docker buildx version >/dev/null 2>&1; then
+  fail "Docker lacks its plugin buildx, which builds the images. Install the package docker-buildx (Ubuntu, Homebrew) or docker-buildx-plugin"
+fi
 case ${DATAPATH:-} in
 '' | kernel) ;;
 userspace)

@@ -58,6 +58,7 @@ describe('on another machine', () => {
       'Debian or Ubuntu': { 'apt-get': undefined },
       'Go 1.24': { go: 'echo go version go1.22.2 linux/amd64' },
       '--privileged': { unshare: 'exit 1' },
+      'max_user_instances=1024': { stat: 'echo cgroup2fs', cat: 'echo 128' },
       'Set TMPDIR': { stat: 'echo overlayfs' },
     }))
       it(`says: ${expected}`, async () => {
@@ -83,6 +84,21 @@ describe('on another machine', () => {
       for (const text of ['20261001', `[trusted=yes] ${archive}`, `${archive} sid main\ndeb ${archive}`])
         assert.throws(() => archiveOf('sid', { DEBIAN_UNSTABLE: text }), /write the URL of a Debian archive/);
     });
+  });
+
+  it('packages start and enable no service, also if their installation fails', async () => {
+    await mkdir(join(folder, 'usr/sbin'), { recursive: true });
+    await writeFile(join(folder, 'units'), 'ssh.service enabled\n');
+    await writeFile(join(folder, 'systemctl'), '#!/bin/sh\n[ "$1" = disable ] && echo "$*" || cat units\n', {
+      mode: 0o755,
+    });
+    const install = 'echo nfdump.service enabled >>units; usr/sbin/policy-rc.d nfdump start';
+    const options = { cwd: folder, env: { DPKG_ROOT: folder, PATH: `${folder}:/usr/bin:/bin` } };
+    await assert.rejects(run('sh', [join(repository, 'tools/without-services.sh'), 'sh', '-c', install], options), {
+      exitCode: 101,
+      stdout: 'disable --quiet nfdump.service\n',
+    });
+    await assert.rejects(readFile(join(folder, 'usr/sbin/policy-rc.d')), { code: 'ENOENT' });
   });
 
   describe('make kind', () => {
@@ -129,13 +145,20 @@ describe('on another machine', () => {
 
     it('builds and loads the images that the installation names, and installs only into its own cluster', async () => {
       const lines = (await calls('another')).trim().split('\n');
-      assert.deepEqual(lines, expectedCalls('docker'));
+      assert.deepEqual(lines, ['docker buildx version', ...expectedCalls('docker')]);
       const dockerfile = await readFile(join(repository, 'operator/install/Dockerfile'), 'utf8');
       for (const target of ['subnetes', 'subnetes-ovn', 'subnetes-bgp', 'subnetes-dpdk']) {
         const base = target === 'subnetes-bgp' ? 'labelled' : 'with-node';
         const stages = `image-folder.ts ${target} $TARGETARCH /image\n\nFROM ${base} AS ${target}\nCOPY --from=${target}-files /image /\n`;
         assert.ok(dockerfile.includes(stages), target);
       }
+    });
+
+    it('names the plugin buildx if Docker lacks it', async () => {
+      assert.match(
+        await calls('', { docker: '[ "$1" = --version ] && echo Docker version 28' }),
+        /lacks its plugin buildx/,
+      );
     });
 
     it('takes podman where there is no Docker', async () => {
