@@ -23,11 +23,11 @@ interface Announcement {
 function announcementsOf(world: World<Inputs>, service: string): readonly Announcement[] {
   return (world.get('Service', service)?.ingressIPs ?? []).flatMap((address) => {
     const isOwn = ({ network }: Offer): boolean => network.first === network.last && isInRanges([network], address);
-    // Services that share an address may have their endpoints on different nodes.
+    // An address can be announced for another Service that shares it, although this one has no endpoint.
     const own = world.derive(offersOfService, service).find(isOwn);
     const all = world.all('BGPPeer').flatMap((peer) => {
       const offer = world.derive(offersOfPeer, peer).find(isOwn);
-      return offer ? [{ peer, offer: own ?? offer }] : [];
+      return offer ? [{ peer, offer: own?.nodes?.length === 0 ? own : offer }] : [];
     });
     const senders = all.flatMap(({ peer, offer }) => sendersOf(world, peer, offer));
     return all[0] ? [{ offer: all[0].offer, peers: all.map(({ peer }) => peer), senders }] : [];
@@ -48,7 +48,9 @@ export function announcementFault(world: World<Inputs>, service: string): Fault 
 function unsentMessage({ prefix, network, nodes }: Offer, [peer]: readonly string[]): string {
   const who = nodes?.length
     ? `With externalTrafficPolicy: Local, a node with an endpoint (${firstNames(nodes)})`
-    : 'A node';
+    : nodes
+      ? 'With externalTrafficPolicy: Local, a node with an endpoint of each Service at this address'
+      : 'A node';
   return `No BGP session carries ${prefix}. ${who} needs an established session for ${familyName(network.family)}. See subnetes why vbgp ${peer}`;
 }
 

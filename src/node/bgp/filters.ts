@@ -82,7 +82,7 @@ export function inboundMap(speaker: Speaker, session: Session, family: Family): 
 
 /** What a session is sent of the node's prefixes. The first entry that covers one gives its attributes. */
 export function outboundMap(speaker: Speaker, session: Session, family: Family): Filter {
-  const subnets = entriesOfSpeaker(speaker).flatMap(({ subnet, networks }) => (subnet === undefined ? [] : networks));
+  const named = entriesOfSpeaker(speaker).flatMap(({ cidr, networks }) => (cidr === undefined ? networks : []));
   // In an unnumbered session FRR makes the node the next hop of everything.
   const entries = session.entries.filter(({ nextHops }) => !nextHops || session.neighbour?.address !== undefined);
   const clauses = entries.map((entry): Clause => {
@@ -94,9 +94,9 @@ export function outboundMap(speaker: Speaker, session: Session, family: Family):
         permit: networks.map(entry.hostRoutes || entry.from === 'Gateways' ? within : formatCidr),
         set,
       };
-    // A wide `cidr` must not pass on the pods that another entry announces.
-    const pods = entry.cidr === undefined ? [] : subnets.filter((a) => networks.some((b) => overlaps(a, b)));
-    return { deny: pods.map(within), permit: networks.map(hostsOf), set };
+    // A wide `cidr` must not pass on the Subnets and pools that another entry announces.
+    const others = entry.cidr === undefined ? [] : named.filter((a) => networks.some((b) => overlaps(a, b)));
+    return { deny: others.map(within), permit: networks.map(hostsOf), set };
   });
   return routeMap(family, clauses);
 }

@@ -5,6 +5,7 @@ import { gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewayWay } from '../egress/gateways.ts';
 import { ofBalancedServices } from '../services/balanced-shards.ts';
@@ -21,6 +22,8 @@ export interface Offer {
   readonly nodes?: readonly string[];
   /** The nodes that can still serve it, because their terminating endpoints do. */
   readonly leaving?: readonly string[];
+  /** Present if the address comes from a LoadBalancerIPPool. */
+  readonly isPooled?: true;
   /** Present if the address is somebody else's: why it is not announced. */
   readonly refusal?: string;
 }
@@ -71,7 +74,28 @@ export const offersOfService: Derivation<Inputs, readonly Offer[]> = {
   },
 };
 
-const offersOfServices = ofBalancedServices('bgpOffersOfShard', (world, key) => world.derive(offersOfService, key));
+const offersOfServices = ofBalancedServices('bgpOffersOfShard', (world, key) =>
+  world
+    .derive(offersOfService, key)
+    .map((each): Offer => (world.get('Service', key)?.pooled ? { ...each, isPooled: true } : each)),
+);
+
+/** One offer for each address. If Services share an address, only nodes that can serve all of them announce it. */
+function sharedOffers(offers: readonly Offer[]): readonly Offer[] {
+  const byPrefix = new Map<string, Offer[]>();
+  for (const each of offers) getOrCreate(byPrefix, each.prefix, () => []).push(each);
+  return [...byPrefix.values()].map((all) => {
+    // No node can serve a Service without endpoints, so that Service must not take the address from the others.
+    const local = all.filter(({ nodes = [] }) => nodes.length > 0);
+    if (local.length <= 1) return local[0] ?? all.find(({ nodes }) => !nodes) ?? all[0]!;
+    const common = (lists: readonly (readonly string[])[]): readonly string[] =>
+      [...new Set(lists[0])].filter((node) => lists.every((list) => list.includes(node))).sort();
+    const ready = common(local.map(({ nodes = [] }) => nodes));
+    const serving = common(local.map(({ nodes = [], leaving = [] }) => [...nodes, ...leaving]));
+    const nodes = ready.length > 0 ? ready : serving;
+    return { ...local[0]!, nodes, leaving: serving.filter((node) => !nodes.includes(node)) };
+  });
+}
 
 /** An agent knows the IPs of its own node only. */
 const offersOfIP: Derivation<Inputs, readonly Offer[]> = {
@@ -90,7 +114,11 @@ export function offersOf(world: World<Inputs>, entry: Entry): readonly Offer[] {
   if (from === 'Gateways') return [];
   const isInside = ({ network }: Offer): boolean => networks.some((each) => overlaps(each, network));
   if (subnet === undefined)
-    return offersOfServices(world).filter((each) => each.refusal === undefined && isInside(each));
+    return sharedOffers(
+      offersOfServices(world).filter(
+        (each) => each.refusal === undefined && isInside(each) && !(each.isPooled && entry.cidr !== undefined),
+      ),
+    );
   const hasNextHop = ({ family }: Cidr) => nextHops?.some((text) => parseAddress(text)?.family === family) ?? true;
   const ips = hostRoutes && !nextHops ? world.list(ipsOfSubnet, subnet) : [];
   return [

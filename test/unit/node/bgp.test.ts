@@ -61,6 +61,31 @@ describe('a node with BGP', () => {
       assert.equal(announced(...web, foreign, peer('announce: [{cidr: 203.0.113.0/24}]'))[0], '203.0.113.1/32');
     });
 
+    it('no address of a pool for a cidr, even if another BGPPeer names the pool', () => {
+      const wide = peer('announce: [{cidr: 0.0.0.0/0}]');
+      const pooled = service('web', '198.18.0.1').replace(
+        'status: {',
+        'status: {conditions: [{type: subnetes.io/AddressAllocated, status: "True"}], ',
+      );
+      assert.deepEqual(announced(wide, pooled), ['', '']);
+      assert.deepEqual(announced(peer(pool), pooled), [address, address]);
+      assert.match(
+        configOf([wide, peer(pool, '{address: 172.30.0.2}', 'b')]).join('\n'),
+        /deny 198.18.0.0\/24 le 32\n.* permit 0.0.0.0\/0 ge 32/,
+      );
+    });
+
+    it('a shared address only where all its Services with endpoints are served', () => {
+      const own = '198.18.0.2/32';
+      const shared = [peer('announce: [{cidr: 0.0.0.0/0}]'), near, service('far', '198.18.0.2')];
+      assert.deepEqual(announced(...shared), [own, own]);
+      assert.deepEqual(announced(...shared, slice(['n2', ''])), ['', own]);
+      const second = [near, slice(['n1', ''])].map((text) => text.replace('near', 'second').replace('t/x', 't/y'));
+      assert.deepEqual(announced(...shared, ...second, slice(['n1', ''], ['n2', ''])), [own, '']);
+      const ending = 'ready: false, serving: true, terminating: true';
+      assert.deepEqual(announced(...shared, ...second, slice(['n1', ending], ['n2', ''])), [own, '']);
+    });
+
     it('nothing that others can take while it is drained, and everything if all are', () => {
       const excluded = 'Node n1 with {labels: {node.kubernetes.io/exclude-from-external-load-balancers: ""}}';
       const lost = 'Node n1 with {status: {conditions: [{type: Ready, status: Unknown}]}}';
