@@ -6,6 +6,7 @@ import { fromConda, type ProgramSource } from './sources.ts';
 export const neighbours = {
   argocd: fromConda('argocd', ['argocd']),
   kubevirt: kubeVirtAndMultus,
+  talos: fromConda('talos', ['talosctl']),
 } as const satisfies Readonly<Record<string, ProgramSource>>;
 
 export type NeighbourName = keyof typeof neighbours;

@@ -24,6 +24,10 @@ export interface Distribution {
   readonly builtIn?: readonly string[];
 }
 
+export const microK8sLabel = 'microk8s.io/cluster';
+
+export const isTalos = ({ status }: NodeObject): boolean => status?.nodeInfo?.osImage?.startsWith('Talos') === true;
+
 type Signs = Pick<ClusterFacts, 'version' | 'nodes' | 'kubeadm'>;
 
 /** The distribution of a cluster; undefined when it is none of those known. */
@@ -32,13 +36,13 @@ export function distributionOf({ version, nodes, kubeadm }: Signs): Distribution
   if (version.includes('+k3s')) return rancher('k3s', nodes);
   if (version.includes('+rke2')) return rancher('rke2', nodes);
   if (version.includes('+k0s')) return k0s;
-  if (hasLabel('microk8s.io/cluster')) return microK8s;
-  const talosNodes = nodes.filter(({ status }) => status?.nodeInfo?.osImage?.startsWith('Talos'));
+  if (hasLabel(microK8sLabel)) return microK8s;
+  const talosNodes = nodes.filter(isTalos);
   if (talosNodes.length > 0) return talosNodes.length === nodes.length ? talos : { ...talos, apiServer: undefined };
   if (nodes.some(({ spec }) => spec?.providerID?.startsWith('kind://'))) return kind;
   if (version.includes('-eks-')) return { name: 'EKS', managed: true };
   if (version.includes('-gke.')) return { name: 'GKE', managed: true };
-  if (hasLabel('kubernetes.azure.com/cluster')) return { name: 'AKS', managed: true };
+  if (hasLabel('kubernetes.azure.com/cluster')) return aks;
   return kubeadm ? { name: 'kubeadm', withoutProxy: kubeadmWithoutProxy } : undefined;
 }
 
@@ -51,6 +55,14 @@ const kind: Distribution = {
   withoutProxy: kubeadmWithoutProxy,
 };
 
+const aks: Distribution = {
+  name: 'AKS',
+  managed: true,
+  withoutPlugin: 'create the cluster with --network-plugin none',
+  // AKS restores a deleted DaemonSet.
+  withoutProxy: 'run "az aks update" with --kube-proxy-config and a file that contains {"enabled": false}',
+};
+
 const k0s: Distribution = {
   name: 'k0s',
   withoutPlugin: 'create the cluster with spec.network.provider: custom',
@@ -61,12 +73,13 @@ const talos: Distribution = {
   name: 'Talos',
   // KubePrism.
   apiServer: '127.0.0.1:7445',
-  withoutPlugin: 'create the cluster with cluster.network.cni.name: none',
+  withoutPlugin:
+    'create the cluster with cluster.network.cni.name: none, or from Talos 1.14 on without the document KubeFlannelCNIConfig',
   withoutProxy:
-    'set cluster.proxy.disabled: true in the machine configuration, then run "kubectl delete -n kube-system daemonset/kube-proxy"',
+    'set cluster.proxy.disabled: true in the machine configuration, or enabled: false in its document KubeProxyConfig if it has one, then run "kubectl delete -n kube-system daemonset/kube-proxy"',
 };
 
-const snapData = '/var/snap/microk8s/current';
+export const snapData = '/var/snap/microk8s/current';
 
 const microK8s: Distribution = {
   name: 'MicroK8s',
@@ -74,7 +87,7 @@ const microK8s: Distribution = {
   // The API server itself, or on a worker apiserver-proxy.
   apiServer: '127.0.0.1:16443',
   podCidrs: ['10.1.0.0/16'],
-  withoutPlugin: `run "microk8s kubectl delete -f ${snapData}/args/cni-network/cni.yaml", then move that file and Calico's configuration out of the folder on every node`,
+  withoutPlugin: `run "microk8s kubectl delete -f ${snapData}/args/cni-network/cni.yaml", then move that file and Calico's configuration out of the folder on every node, and reboot it`,
 };
 
 /** k3s and RKE2, which write the flags and the configuration file of each node into an annotation. */

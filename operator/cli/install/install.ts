@@ -21,6 +21,7 @@ import { Retries } from '../cluster/retries.ts';
 import { isCurable, UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
+import { microK8sProblem, talosFindings } from './address-watchers.ts';
 import { type Applied, applyAll } from './apply.ts';
 import { checksumAdvice, datapathFindings } from './datapath.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
@@ -28,6 +29,7 @@ import { distributionOf } from './distributions.ts';
 import { confineFlannel, planBesideFlannel } from './flannel.ts';
 import { heldNamespaceFindings } from './held-namespaces.ts';
 import { helmRelease, lastSettings, settingsInForce, settingsObject } from './installed-settings.ts';
+import { leftoverFindings, leftoverRoutes } from './leftovers.ts';
 import {
   chooseOvn,
   firstOvnVersion,
@@ -100,6 +102,8 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       supported,
       ...(flannel?.findings ?? []),
       ...preflight(facts, rangesOf(facts, settings)),
+      ...leftoverFindings(facts),
+      ...talosFindings(facts.nodes, rangesOf(facts, settings).joinCidrs),
       ...settingsFindings(facts, settings),
       ...placementFindings(facts.nodes, settings),
       ...datapathFindings(facts.nodes, settings),
@@ -119,7 +123,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
         `nothing was changed: ${wrong.length === 1 ? 'one check' : `${wrong.length} checks`} failed; --force installs all the same`,
       );
     if (flannel !== undefined) await confineFlannel(api, flannel, { seconds: flags.timeout, signal });
-    await apply(api, settings, { flags, findings, nodes: facts.nodes }, signal);
+    await apply(api, settings, { flags, findings, facts }, signal);
   } finally {
     api.close();
   }
@@ -129,11 +133,12 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
 interface Plan {
   readonly flags: InstallFlags;
   readonly findings: readonly Finding[];
-  readonly nodes: readonly NodeObject[];
+  readonly facts: ClusterFacts;
 }
 
 async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: AbortSignal): Promise<void> {
-  const { flags, findings, nodes } = plan;
+  const { flags, findings, facts } = plan;
+  const { nodes } = facts;
   const patience = { seconds: flags.timeout, signal };
   const manifests = [
     ...(await objects(fitted(settings, nodes))),
@@ -148,11 +153,18 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   const applied: Applied[] = [];
   const allAreForeign = nodes.length > 0 && !nodes.some(isOwn);
   const rollouts = new Rollouts(api, nodes, patience);
-  for (const part of [manifests.filter((one) => !needsDatabases(one)), manifests.filter(needsDatabases)]) {
+  const applyPart = async (part: readonly Manifest[]): Promise<void> => {
     applied.push(...(await applyAll(api, part, signal)));
     progress('ok', `${applied.length} of ${manifests.length} objects are applied`);
-    if (!allAreForeign) await rollouts.waitFor(part);
-  }
+    if (nodes.some(isOwn)) await rollouts.waitFor(part);
+  };
+  await applyPart(manifests.filter((one) => !needsDatabases(one)));
+  // The check needs the namespace, and must come before the agents add their addresses.
+  const restarts = await microK8sProblem(api, nodes, settings, patience);
+  if (restarts !== undefined && facts.networkConfig === undefined && flags.force !== true)
+    throw new UsageError(`${restarts}\nThen run the same command again`);
+  if (restarts !== undefined) progress('warning', restarts);
+  await applyPart(manifests.filter(needsDatabases));
   progress('ok', summaryOf(applied));
   const outcome = await readyNodes(api, nodes, settings, patience);
   if ('pluginFolder' in outcome) {
@@ -162,6 +174,13 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     );
     return apply(api, merged(settings, { cni: { binDir: outcome.pluginFolder } }), plan, signal);
   }
+  const routes = await leftoverRoutes(api, rangesOf(facts, settings).podCidrs);
+  if (routes !== undefined) progress('warning', routes);
+  if (nodes.length === 0)
+    progress(
+      'warning',
+      'Subnetes starts when the first node joins: run the same command again then, to test the network',
+    );
   const tested = outcome.ready.length > 0 && flags.skipPodTest !== true;
   if (tested) await testPods(api, outcome.ready, settings, patience);
   // Also of the nodes on which no test pod ran.

@@ -181,8 +181,8 @@ function named(name: string, nodes: readonly NodeObject[]) {
 
 /** Without such a node the keeper would wait for ever. @param nodesMove whether foreign nodes are about to become ours */
 function refuseWithoutPlace(settings: BundledOvnSettings, nodes: readonly NodeObject[], nodesMove: boolean): void {
-  if (nodes.length === 0)
-    throw new UsageError('the cluster has no nodes, and the OVN databases need one: let one join, then install');
+  // A managed node group may only become healthy if the network plugin is installed before it.
+  if (nodes.length === 0) return;
   const eligible = nodes.filter((node) => (nodesMove || isOwn(node)) && mayHoldDatabases(node, settings));
   if (eligible[0] === undefined)
     throw new UsageError(

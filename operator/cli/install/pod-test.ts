@@ -23,6 +23,7 @@ import { type Observation, type Patience, type Trouble, waitUntil } from '../clu
 import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
+import { untilSchedulable } from './leftovers.ts';
 import { reportedProblem } from './own-conditions.ts';
 import { dnsCheck, type Path, pathsToTest, testNodes } from './pod-test-paths.ts';
 import { folderCure } from './ready-nodes.ts';
@@ -37,6 +38,7 @@ export async function testPods(
   settings: InstallSettings,
   patience: Patience,
 ): Promise<void> {
+  await untilSchedulable(api, ready, patience);
   const nodes = testNodes(ready);
   const [image, script] = await Promise.all([programImage(api), embedded('probe.js')]);
   const name = `pod-test-${crypto.randomUUID().slice(0, 5)}`;

@@ -5,6 +5,8 @@
  *
  * The state of the agent is that of its pod: the readiness probe fails when the agent crashes, hangs, or can't attach pods. This needs no
  * heartbeats. The controller also writes the state into the NodeNetwork, because the agent can't.
+ *
+ * A former network plugin may have left the condition behind, as Calico does when it stops. It is cleared once the node's agent is ready.
  */
 
 import { agentAwayReason } from '../../../src/api/group.ts';
@@ -26,6 +28,9 @@ const backReason = 'SubnetesAgentReady';
 
 /** The reasons by which the uninstallation knows the condition. */
 export const agentReasons: readonly string[] = [agentAwayReason, backReason];
+
+/** `reason` of a cloud's route controller, which clears the condition itself and would set it again. */
+const cloudReason = 'NoRouteCreated';
 
 /** The label of the agents' pods, which operator/install/programs.ts writes. */
 const agentPods = 'app.kubernetes.io/component=agent';
@@ -51,6 +56,8 @@ export class AgentPresence {
   readonly #unready = new Map<string, NodeJS.Timeout | undefined>();
   /** Nodes whose agent had no NetworkConfig: their grace period begins anew when there is one. */
   readonly #excused = new Set<string>();
+  /** Nodes on which another program's condition was cleared. If it returns, that program still runs, and its condition stays. */
+  readonly #cleared = new Set<string>();
 
   constructor(context: StageContext, options: { readonly graceMs?: number } = {}) {
     this.#context = context;
@@ -70,7 +77,18 @@ export class AgentPresence {
     const onConfig = (kind: string) => {
       if (kind === 'NetworkConfig') for (const node of this.#unready.keys()) this.#queue.add(node);
     };
-    context.feed.listen({ put: onConfig, remove: onConfig });
+    context.feed.listen({
+      put: (kind, key) => {
+        onConfig(kind);
+        // The former plugin may stop after the agent became ready.
+        if (kind === 'Node' && context.store.world.get('Node', key)?.isNetworkUnavailable && this.#mayClear(key))
+          this.#queue.add(key);
+      },
+      remove: (kind, key) => {
+        onConfig(kind);
+        if (kind === 'Node') this.#cleared.delete(key);
+      },
+    });
   }
 
   /** Begins to write: this process leads. */
@@ -111,6 +129,10 @@ export class AgentPresence {
     return [...this.#pods.objects()].filter(({ spec }) => spec?.nodeName === node);
   }
 
+  #mayClear(node: string): boolean {
+    return !this.#cleared.has(node) && this.#agentsOf(node).some(isReady);
+  }
+
   async #write(name: string): Promise<boolean> {
     const { client, store, log } = this.#context;
     // Without a NetworkConfig no agent is ready. The events of new pods say so, which helps more than nodes that take none.
@@ -129,8 +151,9 @@ export class AgentPresence {
     const isOurs = present?.status === 'True' && present.reason === agentAwayReason;
     // A new leader begins a grace period of its own, which does not bring the agent back.
     if (isOurs && !away && configured && this.#unready.has(name)) return false;
-    // A cloud's route controller uses the condition as well. Its value stays.
-    if (isOurs ? away && present.message === this.#explain(name) : !away || present?.status === 'True') return false;
+    const isForeign = present?.status === 'True' && !isOurs;
+    if (isForeign && (present.reason === cloudReason || !this.#mayClear(name))) return false;
+    if (isOurs ? away && present.message === this.#explain(name) : !away && !isForeign) return false;
     const now = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
     const since = (away && isOurs && present.lastTransitionTime) || now;
     const condition = {
@@ -145,6 +168,14 @@ export class AgentPresence {
     const options = { subresource: 'status', resourceVersion: node.metadata.resourceVersion };
     if (away) await patchAt(this.#context, 'NodeNetwork', name, doubted, 'status');
     await client.patch(sources.Node.type, { name }, { status: { conditions: [...others, condition] } }, options);
+    if (isForeign) {
+      this.#cleared.add(name);
+      log.info('cleared the condition NetworkUnavailable of a former network plugin', {
+        node: name,
+        reason: present.reason,
+      });
+      return true;
+    }
     log.info(away ? 'the agent of a node is down: new pods are kept off the node' : 'the agent of a node is back', {
       node: name,
     });

@@ -106,6 +106,8 @@ export interface NodeFacts {
   readonly cordoned?: true;
   /** Present if the pod of its agent has not been ready for half a minute. */
   readonly isAgentAway?: true;
+  /** Present while the condition NetworkUnavailable is True, whoever set it. */
+  readonly isNetworkUnavailable?: true;
   /** Its IPv4 range, and its annotations of the hybrid overlay. */
   readonly podCidr?: string;
   readonly hybridAnnotations?: Annotations;
@@ -318,6 +320,9 @@ export function nodeFacts(node: CoreObject): NodeFacts {
     outOfService: (node.spec?.taints ?? []).some(({ key }) => key === 'node.kubernetes.io/out-of-service'),
     ...(node.spec?.unschedulable ? { cordoned: true } : {}),
     ...(node.status?.conditions?.some(({ reason }) => reason === agentAwayReason) ? { isAgentAway: true } : {}),
+    ...(node.status?.conditions?.some(({ type, status }) => type === 'NetworkUnavailable' && status === 'True')
+      ? { isNetworkUnavailable: true }
+      : {}),
     ...(podCidr ? { podCidr } : {}),
     ...(hybridAnnotations ? { hybridAnnotations } : {}),
     ...(hugePagesOf(node).length > 0 ? { hasHugePages: true } : {}),

@@ -8,7 +8,9 @@ import { dpdkKeys } from '../../model/dpdk.ts';
 import { hybridHasVxlanPort } from '../../model/hybrid/hybrid-overlay.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
+import { isInRanges, networkOfOne, parseCidr } from '../../net/cidr.ts';
 import { evpnPort } from '../../net/evpn.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
@@ -59,9 +61,25 @@ export function encapsulationFinding(world: World<AgentInputs>, node: string): F
   };
 }
 
-/** The address that a node's tunnels should have: its own setting, else the Node's first InternalIP. */
+/** The IPv4 addresses of node links are link-local, so no kubelet chooses one of those. */
+const nodeCables = parseCidr(internalRanges.nodeCables.ipv6)!;
+
+/** Whether Subnetes itself gave an address to the node. Such an address can't carry tunnels, because other nodes reach it only through them. */
+export function isOverlayAddress(world: World<AgentInputs>, node: string, text: string): boolean {
+  const joined = (world.get('NodeNetwork', node)?.attachments ?? []).flatMap(({ addresses = [] }) => addresses);
+  const hosts = joined.flatMap((each) => parseAddress(each) ?? []).map(networkOfOne);
+  return isInRanges([...hosts, nodeCables], text);
+}
+
+/**
+ * The address that a node's tunnels should have: its own setting, else the Node's first InternalIP. If that is an address of the overlay,
+ * as when Talos chooses the kubelet's address again, the tunnels keep their present address.
+ */
 export function wantedTunnelAddress(world: World<AgentInputs>, node: string): string | undefined {
-  return world.get('NodeNetwork', node)?.spec.tunnel?.address ?? world.get('Node', node)?.internalAddresses[0];
+  const wanted = world.get('NodeNetwork', node)?.spec.tunnel?.address ?? world.get('Node', node)?.internalAddresses[0];
+  if (wanted === undefined || !isOverlayAddress(world, node, wanted)) return wanted;
+  const present = world.get('OpenVSwitch', local)?.present['ovn-encap-ip'];
+  return present === undefined || isOverlayAddress(world, node, present) ? undefined : present;
 }
 
 /** The address of a node's tunnels. If the node does not have the configured address, the present one stays, so that a typing error does not cut the node off. */

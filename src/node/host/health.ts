@@ -8,7 +8,14 @@ import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { isBorderBridge } from '../clusters/bridges.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
-import { encapsulationFinding, encapsulationOf, hasAddress, tunnelAddressOf, wantedTunnelAddress } from './chassis.ts';
+import {
+  encapsulationFinding,
+  encapsulationOf,
+  hasAddress,
+  isOverlayAddress,
+  tunnelAddressOf,
+  wantedTunnelAddress,
+} from './chassis.ts';
 import { awaitedNic } from './dpdk.ts';
 
 /** Open vSwitch and ovn-controller. */
@@ -62,6 +69,7 @@ export const tunnelEndHealth: NodeFeature = {
   status: (world, node) => ({ tunnel: tunnelOf(world, node) }),
   findings: (world, node) => [
     encapsulationFinding(world, node),
+    overlayAddressFinding(world, node),
     missingReference(world, node),
     mtuFinding(world, node),
   ],
@@ -81,6 +89,20 @@ function tunnelOf(
   const mtu =
     underlay === undefined ? undefined : Math.max(0, underlay - tunnelOverhead[encapsulation][address.family]);
   return { address: canonical, encapsulation, mtu };
+}
+
+function overlayAddressFinding(world: World<AgentInputs>, node: string): Finding | undefined {
+  const configured = world.get('NodeNetwork', node)?.spec.tunnel?.address;
+  const address = [configured ?? [], world.get('Node', node)?.internalAddresses ?? []]
+    .flat()
+    .find((each) => isOverlayAddress(world, node, each));
+  if (address === undefined) return undefined;
+  const fix =
+    address === configured
+      ? "Write an address of the node's own network into spec.tunnel.address."
+      : 'The kubelet has chosen it as its InternalIP: set its --node-ip, or nodeIP.validSubnets on Talos.';
+  const message = `${address} is an address that Subnetes gave to node ${node}, so tunnels can't use it. ${fix}`;
+  return wantedTunnelAddress(world, node) === undefined ? { reason: 'AddressNotOnNode', message } : remark(message);
 }
 
 function missingReference(world: World<AgentInputs>, node: string): Finding | undefined {

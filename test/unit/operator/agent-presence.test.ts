@@ -28,7 +28,7 @@ describe('the controller and a node whose agent is away', () => {
   let server: ScriptedServer;
   let client: KubeClient;
   let presence: AgentPresence;
-  let listener: { put(kind: string): void };
+  let listener: { put(kind: string, key?: string): void };
 
   const pod = (version: number, ready: boolean, reason = 'CrashLoopBackOff') => ({
     metadata: { namespace: 'subnetes-system', name: 'agent-x', uid: 'u', resourceVersion: String(version) },
@@ -74,7 +74,11 @@ describe('the controller and a node whose agent is away', () => {
     });
     client = new KubeClient({ server: server.url });
     const get = (kind: string) =>
-      kind === 'Node' ? { isAgentAway: unavailable()?.reason === away.reason } : hasNetworkConfig ? {} : undefined;
+      kind === 'Node'
+        ? { isAgentAway: unavailable()?.reason === away.reason, isNetworkUnavailable: unavailable()?.status === 'True' }
+        : hasNetworkConfig
+          ? {}
+          : undefined;
     const store = { world: { get, all: () => ['n1'] }, raw: () => nodeNetwork };
     const feed = { listen: (given: typeof listener) => (listener = given), put: () => {} };
     const line = { submit: (act: () => void) => act() };
@@ -145,6 +149,29 @@ describe('the controller and a node whose agent is away', () => {
     listener.put('NetworkConfig');
     while (writes === 0) await delay(5);
     assert.equal(looks(), 3, 'after the first grace period, for the NetworkConfig, and after the second');
+  });
+
+  const ofCalico: Condition = { type: 'NetworkUnavailable', status: 'True', reason: 'CalicoIsDown' };
+
+  it("clears a former plugin's condition when the agent is ready", async () => {
+    conditions = [kubelets, ofCalico];
+    await start();
+    while (!server.requests.some(({ path }) => path.endsWith('/nodes/n1'))) await delay(5);
+    assert.equal(writes, 0);
+    watch?.write(eventLine('MODIFIED', pod(8, true)));
+    while (writes === 0) await delay(5);
+    assert.deepEqual([unavailable()?.status, unavailable()?.reason], ['False', 'SubnetesAgentReady']);
+  });
+
+  it('clears it too if the former plugin stops later', async () => {
+    await start();
+    while (writes === 0) await delay(5);
+    watch?.write(eventLine('MODIFIED', pod(8, true)));
+    while (writes === 1) await delay(5);
+    conditions = [kubelets, ofCalico];
+    listener.put('Node', 'n1');
+    while (writes === 2) await delay(5);
+    assert.equal(unavailable()?.status, 'False');
   });
 
   it('writes nothing when another controller uses the condition', async () => {

@@ -253,6 +253,26 @@ describe("an agent's report on its node", () => {
     assert.match(String(cause({ Node: { n1: bare } })[2]), /has no InternalIP to tunnel from/);
   });
 
+  it('keeps its tunnel address if the kubelet or the admin chooses an address of the overlay', () => {
+    const attachments = [{ vpc: 'gone', interface: 'ovn0', addresses: ['100.64.0.2', 'fd00:100:64::2'] }];
+    const OpenVSwitch = { [local]: { ...openVSwitch, present: { 'ovn-encap-ip': '192.0.2.11' } } };
+    for (const address of ['100.64.0.2', 'fd00:100:64::2', 'fdc7:9b1e:5ad2:2::1']) {
+      const Host = { [local]: { ...host, addresses: [...host.addresses, { address, mtu: 1500 }] } };
+      for (const facts of [
+        {
+          Node: { n1: { ...node, internalAddresses: [address] } },
+          NodeNetwork: { n1: { ...nodeNetwork(), attachments } },
+        },
+        { NodeNetwork: { n1: { ...nodeNetwork({ tunnel: { address } }), attachments } } },
+      ]) {
+        const running = JSON.stringify(said({ ...facts, Host, OpenVSwitch }));
+        assert.match(running, /"tunnel":\{"address":"192.0.2.11"/);
+        assert.match(running, /an address that Subnetes gave/);
+        assert.match(cause({ ...facts, Host }).join(), /^False,AddressNotOnNode,.*an address that Subnetes gave/);
+      }
+    }
+  });
+
   it('names what does not run: Open vSwitch, ovn-controller', () => {
     const started: Facts = { Recalled: { [local]: { sandboxes: new Set() } } };
     assert.deepEqual(

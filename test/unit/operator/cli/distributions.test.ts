@@ -1,8 +1,10 @@
 // What the installer chooses on each distribution. The Nodes have the marks that the distributions' sources give them; none was run.
 import assert from 'node:assert/strict';
 import type { ClusterFacts, NodeObject } from '../../../../operator/cli/cluster/cluster-facts.ts';
+import { talosFindings } from '../../../../operator/cli/install/address-watchers.ts';
 import { apiServerOf, detectedNetwork } from '../../../../operator/cli/install/detected-settings.ts';
 import { distributionOf } from '../../../../operator/cli/install/distributions.ts';
+import { leftoverFindings } from '../../../../operator/cli/install/leftovers.ts';
 import { preflight, settingsFindings } from '../../../../operator/cli/install/preflight.ts';
 import type { InstallSettings } from '../../../../operator/install/settings.ts';
 
@@ -60,6 +62,38 @@ describe('the installer on a distribution', () => {
     const eks = cluster({ version: 'v1.36.3-eks-1234567', apiServers: ['10.0.0.1:443'] });
     assert.equal(apiServer(eks, 'https://api.example'), 'api.example:443');
     assert.equal(apiServer(cluster(), 'https://rancher.example/k8s/clusters/c-1'), '10.0.0.1:6443');
+  });
+
+  it('warns on Talos if one of its own addresses is lower than that of a node', () => {
+    const nodeInfo = { kubeletVersion: '', containerRuntimeVersion: '', osImage: 'Talos (v1.12.0)' };
+    const warnings = (address: string) =>
+      talosFindings(withNode({ status: { nodeInfo, addresses: [{ type: 'InternalIP', address }] } }).nodes, [
+        '100.64.0.0/16',
+      ]).length;
+    assert.deepEqual(['10.0.0.1', '192.168.0.1', '2001:db8::1', 'fdee::1'].map(warnings), [0, 1, 0, 1]);
+  });
+
+  it('notices the marks and taints of a former plugin', () => {
+    const said = (node: Partial<NodeObject>) =>
+      leftoverFindings(withNode(node))
+        .map(({ level, message }) => `${level} ${message}`)
+        .join();
+    const conditions = [{ type: 'NetworkUnavailable', status: 'True', reason: 'CalicoIsDown' }];
+    assert.match(said({ status: { conditions } }), /^warning Calico has run on node n1.*reboot/);
+    assert.match(
+      said({ metadata: { name: 'n1', annotations: { 'ovn.kubernetes.io/cidr': '' } } }),
+      /^warning Kube-OVN/,
+    );
+    assert.match(
+      said({ spec: { taints: [{ key: 'node.cilium.io/agent-not-ready', effect: 'NoExecute' }] } }),
+      /^error .*kubectl taint/,
+    );
+    assert.equal(said({ spec: { taints: [{ key: 'dedicated', effect: 'NoSchedule' }] } }), '');
+  });
+
+  it('names the flag that switches kube-proxy off on AKS', () => {
+    const aks = withNode({ metadata: { name: 'n1', labels: { 'kubernetes.azure.com/cluster': 'a' } } });
+    assert.match(advice({ ...aks, daemonSets: ['kube-system/kube-proxy'] }), /--kube-proxy-config/);
   });
 
   it('knows the folders inside the snap of MicroK8s', () => {

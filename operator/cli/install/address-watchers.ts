@@ -1,0 +1,75 @@
+/** Checks for the distributions that react when Subnetes gives a node further addresses. Linux can't hide these addresses from them. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import { parseAddress } from '../../../src/net/address.ts';
+import { parseCidr } from '../../../src/net/cidr.ts';
+import { internalRanges } from '../../../src/net/internal-ranges.ts';
+import { defaultImage, type InstallSettings } from '../../install/settings.ts';
+import type { Api } from '../cluster/api.ts';
+import type { NodeObject } from '../cluster/cluster-facts.ts';
+import { hasLabel, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
+import { podObject, reached } from '../cluster/temporary-pods.ts';
+import type { Patience } from '../cluster/waiting.ts';
+import { isTalos, microK8sLabel, snapData } from './distributions.ts';
+import { removeTestObjects, startPods, testLabels } from './pod-test.ts';
+import type { Finding } from './preflight.ts';
+
+/** Talos gives the kubelet the lowest address of any interface. Kubernetes does not show whether the admin has limited that choice. */
+export function talosFindings(nodes: readonly NodeObject[], joinCidrs: readonly string[]): readonly Finding[] {
+  const ours = [...joinCidrs, internalRanges.nodeCables.ipv6].flatMap((text) => parseCidr(text) ?? []);
+  const affected = nodes
+    .filter(isOwn)
+    .filter(isTalos)
+    .filter(({ status }) =>
+      (status?.addresses ?? [])
+        .flatMap(({ type, address }) => (type === 'InternalIP' ? (parseAddress(address) ?? []) : []))
+        .some(({ family, value }) => ours.some((range) => range.family === family && range.first < value)),
+    );
+  if (affected.length === 0) return [];
+  const message = `Talos would prefer an address of Subnetes to the present one of ${nodeNames(affected)}: make sure that the machine configuration has the nodes' network in nodeIP.validSubnets and in etcd's advertisedSubnets`;
+  return [{ check: 'ranges', level: 'warning', message }];
+}
+
+const lockFolder = `${snapData}/var/lock`;
+
+/** Reports whether one of the files in its arguments exists. */
+const script = `import fs from 'node:fs';
+fs.writeFileSync('/dev/termination-log', String(process.argv.slice(1).some((file) => fs.existsSync(file))));`;
+
+/** MicroK8s restarts all containers of a node whose addresses change, unless the node has a lock file. A pod on each node looks for that file. */
+export async function microK8sProblem(
+  api: Api,
+  all: readonly NodeObject[],
+  settings: InstallSettings,
+  patience: Patience,
+): Promise<string | undefined> {
+  const nodes = all.filter((node) => hasLabel(node, microK8sLabel) && isOwn(node) && !isDown(node));
+  if (nodes.length === 0) return undefined;
+  const name = `lock-check-${crypto.randomUUID().slice(0, 5)}`;
+  const pods = nodes.map(({ metadata }, index) =>
+    podObject({
+      name: `${name}-${index}`,
+      namespace: systemNamespace,
+      node: metadata.name,
+      image: settings.image ?? defaultImage,
+      imagePullSecrets: settings.imagePullSecrets ?? [],
+      labels: testLabels,
+      script,
+      // The watcher does not run on a node with the second file.
+      args: [`${lockFolder}/no-cert-reissue`, `${lockFolder}/clustered.lock`],
+      lifetime: 2 * patience.seconds,
+      hostNetwork: true,
+      folders: [lockFolder],
+    }),
+  );
+  try {
+    const step = { what: 'a pod that looks for the lock files of MicroK8s', pods, isThere: reached.succeeded };
+    const states = await startPods(api, step, settings, patience);
+    const unlocked = nodes.filter(
+      (_, index) => states[index]?.status?.containerStatuses?.[0]?.state?.terminated?.message !== 'true',
+    );
+    if (unlocked.length === 0) return undefined;
+    return `MicroK8s restarts all containers of ${nodeNames(unlocked)} whenever Subnetes adds an address: run "sudo touch ${lockFolder}/no-cert-reissue" there`;
+  } finally {
+    await removeTestObjects(api);
+  }
+}
