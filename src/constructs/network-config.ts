@@ -38,7 +38,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly joinCidrs?: readonly string[];
   /**
-   * Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache and Istio's ambient mode.
+   * Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**

@@ -221,6 +221,21 @@ describe('policies at the doors of nodes', function () {
     await assertPaths([], otherNode);
   });
 
+  it("admit the probes of Istio's ambient mode from the pod's own node only", async () => {
+    const rules = [
+      `ip daddr ${server.addresses[0]} snat ip to 169.254.7.127`,
+      `ip6 daddr ${server.addresses[1]} snat ip6 to fd16:9254:7127:1337:ffff:ffff:ffff:ffff`,
+    ];
+    const onNodes = (text: string) => Promise.all(['n1', 'n2'].map((node) => cluster.fromNode(node)('nft', [text])));
+    await setPolicy('server', { policyTypes: ['Ingress'] });
+    await onNodes(`table inet istio { chain out { type nat hook postrouting priority 50; ${rules.join('; ')}; }; }`);
+    try {
+      await assertPaths(fromNode('n1'), fromNode('n2'));
+    } finally {
+      await onNodes('delete table inet istio');
+    }
+  });
+
   it('neither open nor close nodes by a range that only contains the join network', async () => {
     const [own, join] = [paths(stranger.from, at('n2'), 2222), paths(stranger.from, await joinOf('n2'), 2222)];
     const wide = ['100.64.0.0/10', 'fd00:100::/32'];

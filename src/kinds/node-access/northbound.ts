@@ -6,6 +6,7 @@
 import type { Inputs } from '../../model/facts.ts';
 import { placeAmong } from '../../model/spread.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
+import { isInRanges } from '../../net/cidr.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
@@ -15,7 +16,8 @@ import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
-import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { configOf, hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
+import { istioProbeSources, nodeLocalRanges } from '../../topology/egress/node-local.ts';
 
 /** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */
 const NODES_OF_ACL = 128;
@@ -36,9 +38,26 @@ export function northbound(context: Northbound, world: World<Inputs>, vpc: strin
     const columns = { direction: 'to-lport', match: matches.join(' || '), action: 'allow-related' };
     return aclInGroup(context, owner, String(part), switchesOf(context, vpc), aclPlaces.own, columns);
   });
+  const match = terms.length > 0 ? meshProbes(world, vpc) : undefined;
+  if (match !== undefined) {
+    const columns = { direction: 'to-lport', match, action: 'allow-related' };
+    rows.push(aclInGroup(context, owner, 'mesh', switchesOf(context, vpc), aclPlaces.meshProbes, columns));
+  }
   if (hasStrictDoors(world, vpc))
     rows.push(row(context, 'Load_Balancer_Group', owner, '', { name: stampName(context.installation, owner) }));
   return { resolved: true, output: { rows: observed(context, world, owner, vpc, rows), contributions: [] } };
+}
+
+/**
+ * Matches the probes of Istio's ambient mode, whose source is the same on all nodes. Only the pod's own node can complete such a TCP handshake,
+ * because the source is a node-local destination for the reply. If the admin has taken the address out of `nodeLocalCidrs`, it gets no exemption.
+ */
+function meshProbes(world: World<Inputs>, vpc: string): string | undefined {
+  const sources = (['ipv4', 'ipv6'] as const)
+    .filter((family) => joinCidrsOf(world, vpc).some((cidr) => cidr.family === family))
+    .filter((family) => isInRanges(world.derive(nodeLocalRanges, vpc), istioProbeSources[family]))
+    .map((family) => `${ipOf(family)}.src == ${istioProbeSources[family]}`);
+  return sources.length === 0 ? undefined : `tcp && (${sources.join(' || ')})`;
 }
 
 /** Matches on one node what comes with its address in the join network, or with one that it is known by. */

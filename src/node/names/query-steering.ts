@@ -20,19 +20,28 @@ export interface SteeredServer {
 
 /** The table, in one line: one transaction. */
 export function steeringRuleset({ addresses, ports, to }: SteeredServer): string {
-  const rules = (['ipv4', 'ipv6'] as const).flatMap((family) => {
+  const queries = (['ipv4', 'ipv6'] as const).flatMap((family) => {
     const own = addresses.filter((address) => familyOf(address) === family);
     if (own.length === 0) return [];
     const dns = `meta l4proto { tcp, udp } th dport ${set(ports.map(String))}`;
-    return [
-      `iifname ${cables} ${ipOf(family)} daddr ${set(own)} ${ipOf(family)} dscp != ${bypassDscp} ${dns} redirect to :${to}`,
-    ];
+    return [`iifname ${cables} ${ipOf(family)} daddr ${set(own)} ${ipOf(family)} dscp != ${bypassDscp} ${dns}`];
   });
   return [
     `table ${namesTable} {`,
     'flags owner;',
+    // NodeLocal DNSCache turns connection tracking off for the ClusterIP at priority -300, and a redirect needs tracking. The kernel ignores
+    // NOTRACK for a packet that already has a zone, even the default one.
+    ...chain(
+      'track',
+      'type filter hook prerouting priority -310; policy accept;',
+      queries.map((match) => `${match} ct zone set 0`),
+    ),
     // Before the chains of Services.
-    ...chain('prerouting', 'type nat hook prerouting priority -110; policy accept;', rules),
+    ...chain(
+      'prerouting',
+      'type nat hook prerouting priority -110; policy accept;',
+      queries.map((match) => `${match} redirect to :${to}`),
+    ),
     ...chain('input', 'type filter hook input priority filter; policy accept;', [
       `iifname != ${cables} meta l4proto { tcp, udp } th dport ${to} drop`,
     ]),

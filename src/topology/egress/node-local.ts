@@ -4,11 +4,16 @@ import { type Cidr, outermost, parseCidr } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
 
-/**
- * The link-local range below our internal ones. It has the addresses of NodeLocal DNSCache and the source of probes in Istio's ambient mode,
- * and not the metadata address 169.254.169.254. The second entry is Istio's source for IPv6.
- */
-const usualCidrs = ['169.254.0.0/18', 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128'];
+/** In its ambient mode, Istio translates the source of a kubelet's probes to these addresses. */
+export const istioProbeSources = { ipv4: '169.254.7.127', ipv6: 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff' } as const;
+
+const usualCidrs = [
+  // It has the address of NodeLocal DNSCache and Istio's IPv4 source, and not the metadata address 169.254.169.254.
+  '169.254.0.0/18',
+  // The host's DNS resolver on Talos, to which CoreDNS forwards.
+  '169.254.116.108/32',
+  `${istioProbeSources.ipv6}/128`,
+];
 
 /** The ranges for a Vpc; none without nodeAttachment. */
 export const nodeLocalRanges: Derivation<Inputs, readonly Cidr[]> = {

@@ -25,7 +25,8 @@ describe('the ACLs for the probes of nodes', function () {
 
   it('are one for 128 nodes, and name each node once', () => {
     for (const [nodes, count] of [[0, 0] as const, [128, 1] as const, [400, 4] as const]) {
-      const { rows } = translate(storeOf(cluster(nodes)), 'NodeAccess', 'a').output;
+      const { output } = translate(storeOf(cluster(nodes)), 'NodeAccess', 'a');
+      const rows = output.rows.filter(({ columns }) => columns.priority === aclPlaces.own.priority);
       const named = rows.flatMap(({ columns }) => String(columns.match).match(/node\/n\d+/g) ?? []);
       assert.deepEqual([rows.length, named.length, new Set(named).size], [count, nodes, nodes]);
     }

@@ -68,6 +68,7 @@ export const formats: readonly Format[] = [
     installation: 'b26d2c98-bc93-4c36-a785-c5fa83373162',
     moreObjects: [],
     changes: {
+      'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
       'Logical_Switch_Port.external_ids': 'pods leave the groups that are deleted',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
     },

@@ -263,6 +263,9 @@ describe('the packet filter for DNS queries', () => {
       text,
       [
         'table inet subnetes-names { flags owner;',
+        'chain track { type filter hook prerouting priority -310; policy accept;',
+        'iifname "vpclink*" ip daddr { 10.96.0.10 } ip dscp != 7 meta l4proto { tcp, udp } th dport { 53 } ct zone set 0;',
+        'iifname "vpclink*" ip6 daddr { fd00:10:96::a } ip6 dscp != 7 meta l4proto { tcp, udp } th dport { 53 } ct zone set 0; };',
         'chain prerouting { type nat hook prerouting priority -110; policy accept;',
         'iifname "vpclink*" ip daddr { 10.96.0.10 } ip dscp != 7 meta l4proto { tcp, udp } th dport { 53 } redirect to :9463;',
         'iifname "vpclink*" ip6 daddr { fd00:10:96::a } ip6 dscp != 7 meta l4proto { tcp, udp } th dport { 53 } redirect to :9463; };',

@@ -67,7 +67,7 @@ rows:
   NodeNetwork/n1 Logical_Router_Policy 7:
     in: <Vpc/a Logical_Router>
     priority: 16950
-    match: ip4.dst == {169.254.0.0/18} && is_chassis_resident("join/a/node/n1")
+    match: ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.64.0.2
@@ -81,7 +81,7 @@ rows:
   NodeNetwork/n1 Logical_Router_Policy 9:
     in: <Vpc/b Logical_Router>
     priority: 16950
-    match: ip4.dst == {169.254.0.0/18} && is_chassis_resident("join/b/node/n1")
+    match: ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/b/node/n1")
     action: reroute
     nexthops:
       - 100.65.0.2
@@ -121,7 +121,7 @@ rows:
   NodeNetwork/n2 Logical_Router_Policy 4:
     in: <Vpc/a Logical_Router>
     priority: 16950
-    match: ip4.dst == {169.254.0.0/18} && is_chassis_resident("join/a/node/n2")
+    match: ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n2")
     action: reroute
     nexthops:
       - 100.64.0.3

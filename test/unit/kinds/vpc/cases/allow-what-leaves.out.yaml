@@ -35,7 +35,7 @@ rows:
   Vpc/a Logical_Router_Policy 5:
     in: <Vpc/a Logical_Router>
     priority: 32616
-    match: ip4 && ip4.src == {10.1.0.0/16} && ip4.dst == {198.51.100.0/24} && ip4.dst == {169.254.0.0/18} && is_chassis_resident("join/a/node/n1")
+    match: ip4 && ip4.src == {10.1.0.0/16} && ip4.dst == {198.51.100.0/24} && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.65.0.2
@@ -77,7 +77,7 @@ rows:
   Vpc/a Logical_Router_Policy 12:
     in: <Vpc/a Logical_Router>
     priority: 32316
-    match: ip4 && (udp.dst == 53) && ip4.dst == {169.254.0.0/18} && is_chassis_resident("join/a/node/n1")
+    match: ip4 && (udp.dst == 53) && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.65.0.2

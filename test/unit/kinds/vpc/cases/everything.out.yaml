@@ -62,7 +62,7 @@ rows:
   Vpc/a Logical_Router_Policy 7:
     in: <Vpc/a Logical_Router>
     priority: 32316
-    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {169.254.0.0/18} && is_chassis_resident("join/a/node/n1")
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.64.0.2
