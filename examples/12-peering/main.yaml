@@ -1,3 +1,5 @@
+# Synthesized from main.ts in this folder by `make generate`: do not edit.
+# In the demo nodes are called n1, n2 and n3; in a real cluster leave spec.nodeName out, the scheduler writes it.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -152,11 +152,12 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     ['controller', 'agent', speakerName, dpdkProgram].includes(metadata.labels?.[componentLabel] ?? '');
   const applied: Applied[] = [];
   const allAreForeign = nodes.length > 0 && !nodes.some(isOwn);
+  const awaitsFirstNode = nodes.length === 0 && isBundled(settings.ovn);
   const rollouts = new Rollouts(api, nodes, patience);
   const applyPart = async (part: readonly Manifest[]): Promise<void> => {
     applied.push(...(await applyAll(api, part, signal)));
     progress('ok', `${applied.length} of ${manifests.length} objects are applied`);
-    if (nodes.some(isOwn)) await rollouts.waitFor(part);
+    if (!allAreForeign && !awaitsFirstNode) await rollouts.waitFor(part);
   };
   await applyPart(manifests.filter((one) => !needsDatabases(one)));
   // The check needs the namespace, and must come before the agents add their addresses.
@@ -176,7 +177,7 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   }
   const routes = await leftoverRoutes(api, rangesOf(facts, settings).podCidrs);
   if (routes !== undefined) progress('warning', routes);
-  if (nodes.length === 0)
+  if (awaitsFirstNode)
     progress(
       'warning',
       'Subnetes starts when the first node joins: run the same command again then, to test the network',

@@ -1,4 +1,5 @@
 /** What a former network plugin has left on the nodes, and whether the nodes take ordinary pods. */
+import { agentAwayReason } from '../../../src/api/group.ts';
 import { kinds, type NodeNetwork } from '../../../src/api/index.ts';
 import { nodes as nodeType } from '../../../src/kube/built-in.ts';
 import { isWithin } from '../../../src/net/cidr.ts';
@@ -77,7 +78,10 @@ function schedulingTrouble(nodes: readonly NodeObject[]): Trouble | undefined {
         ? 'Subnetes needs no cloud routes, so start the cloud controller manager with --configure-cloud-routes=false, and remove the condition'
         : `see "kubectl describe node ${node.metadata.name}" for the program that sets it`;
     if (status === 'True')
-      return { gravity: 'wrong', message: `${subject} the condition NetworkUnavailable (${reason}): ${fix}` };
+      return {
+        gravity: reason === agentAwayReason ? 'usual' : 'wrong',
+        message: `${subject} the condition NetworkUnavailable (${reason}): ${fix}`,
+      };
     if (taintsOf(node).includes('node.kubernetes.io/network-unavailable'))
       return {
         gravity: 'usual',

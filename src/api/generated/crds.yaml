@@ -10966,7 +10966,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 nodeLocalCidrs:
                   type: array
-                  description: Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache and Istio's ambient mode.
+                  description: Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
                   maxItems: 16
                   items:
                     type: string
@@ -11014,6 +11014,12 @@ spec:
                   description: "Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy."
                   enum:
                     - Strict
+                    - Legacy
+                policyRanges:
+                  type: string
+                  description: "How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy."
+                  enum:
+                    - Exact
                     - Legacy
                 misplacedPods:
                   type: string
@@ -11544,6 +11550,12 @@ spec:
                   description: What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
                   enum:
                     - Strict
+                    - Legacy
+                policyRanges:
+                  type: string
+                  description: What applies while spec.policyRanges is absent. The controller sets it to Exact in a new installation.
+                  enum:
+                    - Exact
                     - Legacy
                 misplacedPods:
                   type: string

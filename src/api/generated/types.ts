@@ -3672,7 +3672,7 @@ export interface NetworkConfigSpec {
    */
   readonly joinCidrs: readonly string[];
   /**
-   * Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache and Istio's ambient mode.
+   * Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
@@ -3687,6 +3687,10 @@ export interface NetworkConfigSpec {
    * Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
+  /**
+   * How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy.
+   */
+  readonly policyRanges?: 'Exact' | 'Legacy';
   /**
    * What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies.
    */
@@ -3881,6 +3885,10 @@ export interface NetworkConfigStatus {
    * What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
+  /**
+   * What applies while spec.policyRanges is absent. The controller sets it to Exact in a new installation.
+   */
+  readonly policyRanges?: 'Exact' | 'Legacy';
   /**
    * What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade.
    */

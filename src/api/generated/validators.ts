@@ -34161,6 +34161,7 @@ const schema32 = {
         serviceCidrs: { type: 'array', minItems: 1, maxItems: 16, items: { type: 'string', maxLength: 64 } },
         quarantineSeconds: { type: 'integer', minimum: 0, maximum: 86400 },
         policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
+        policyRanges: { type: 'string', enum: ['Exact', 'Legacy'] },
         misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
@@ -35644,12 +35645,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.misplacedPods !== undefined) {
-          const data31 = data3.misplacedPods;
+        if (data3.policyRanges !== undefined) {
+          const data31 = data3.policyRanges;
           if (typeof data31 !== 'string') {
             const err82 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/type',
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -35661,12 +35662,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data31 === 'Evict' || data31 === 'Report')) {
+          if (!(data31 === 'Exact' || data31 === 'Legacy')) {
             const err83 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
+              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -35677,12 +35678,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.narrowWatches !== undefined) {
-          const data32 = data3.narrowWatches;
+        if (data3.misplacedPods !== undefined) {
+          const data32 = data3.misplacedPods;
           if (typeof data32 !== 'string') {
             const err84 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -35694,12 +35695,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data32 === 'Enabled' || data32 === 'Disabled')) {
+          if (!(data32 === 'Evict' || data32 === 'Report')) {
             const err85 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -35710,15 +35711,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data33 = data3.connectionsPerPod;
-          if (!(typeof data33 == 'number' && !(data33 % 1) && !isNaN(data33) && isFinite(data33))) {
+        if (data3.narrowWatches !== undefined) {
+          const data33 = data3.narrowWatches;
+          if (typeof data33 !== 'string') {
             const err86 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err86];
@@ -35727,49 +35728,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data33 == 'number' && isFinite(data33)) {
-            if (data33 > 100000000 || isNaN(data33)) {
-              const err87 = {
+          if (!(data33 === 'Enabled' || data33 === 'Disabled')) {
+            const err87 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err87];
+            } else {
+              vErrors.push(err87);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data34 = data3.connectionsPerPod;
+          if (!(typeof data34 == 'number' && !(data34 % 1) && !isNaN(data34) && isFinite(data34))) {
+            const err88 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err88];
+            } else {
+              vErrors.push(err88);
+            }
+            errors++;
+          }
+          if (typeof data34 == 'number' && isFinite(data34)) {
+            if (data34 > 100000000 || isNaN(data34)) {
+              const err89 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 100000000 },
                 message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err87];
-              } else {
-                vErrors.push(err87);
-              }
-              errors++;
-            }
-            if (data33 < 0 || isNaN(data33)) {
-              const err88 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err88];
-              } else {
-                vErrors.push(err88);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data34 = data3.clusterServices;
-          if (Array.isArray(data34)) {
-            if (data34.length > 16) {
-              const err89 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err89];
@@ -35778,12 +35777,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data34.length;
+            if (data34 < 0 || isNaN(data34)) {
+              const err90 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err90];
+              } else {
+                vErrors.push(err90);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data35 = data3.clusterServices;
+          if (Array.isArray(data35)) {
+            if (data35.length > 16) {
+              const err91 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err91];
+              } else {
+                vErrors.push(err91);
+              }
+              errors++;
+            }
+            const len6 = data35.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data35 = data34[i6];
-              if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
-                if (data35.namespace === undefined) {
-                  const err90 = {
+              const data36 = data35[i6];
+              if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
+                if (data36.namespace === undefined) {
+                  const err92 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -35791,14 +35825,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err90];
+                    vErrors = [err92];
                   } else {
-                    vErrors.push(err90);
+                    vErrors.push(err92);
                   }
                   errors++;
                 }
-                if (data35.name === undefined) {
-                  const err91 = {
+                if (data36.name === undefined) {
+                  const err93 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -35806,54 +35840,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err91];
+                    vErrors = [err93];
                   } else {
-                    vErrors.push(err91);
+                    vErrors.push(err93);
                   }
                   errors++;
                 }
-                for (const key4 in data35) {
+                for (const key4 in data36) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err92 = {
+                    const err94 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err92];
-                    } else {
-                      vErrors.push(err92);
-                    }
-                    errors++;
-                  }
-                }
-                if (data35.namespace !== undefined) {
-                  const data36 = data35.namespace;
-                  if (typeof data36 === 'string') {
-                    if (data36.length > 63) {
-                      const err93 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err93];
-                      } else {
-                        vErrors.push(err93);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err94 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err94];
@@ -35863,13 +35863,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data35.name !== undefined) {
-                  const data37 = data35.name;
+                if (data36.namespace !== undefined) {
+                  const data37 = data36.namespace;
                   if (typeof data37 === 'string') {
                     if (data37.length > 63) {
                       const err95 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -35883,8 +35883,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err96 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -35897,8 +35897,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data36.name !== undefined) {
+                  const data38 = data36.name;
+                  if (typeof data38 === 'string') {
+                    if (data38.length > 63) {
+                      const err97 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err97];
+                      } else {
+                        vErrors.push(err97);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err98 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err98];
+                    } else {
+                      vErrors.push(err98);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err97 = {
+                const err99 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -35906,15 +35940,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err97];
+                  vErrors = [err99];
                 } else {
-                  vErrors.push(err97);
+                  vErrors.push(err99);
                 }
                 errors++;
               }
             }
           } else {
-            const err98 = {
+            const err100 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -35922,18 +35956,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err98];
+              vErrors = [err100];
             } else {
-              vErrors.push(err98);
+              vErrors.push(err100);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data38 = data3.dns;
-          if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
-            if (data38.service === undefined) {
-              const err99 = {
+          const data39 = data3.dns;
+          if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
+            if (data39.service === undefined) {
+              const err101 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -35941,14 +35975,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err99];
+                vErrors = [err101];
               } else {
-                vErrors.push(err99);
+                vErrors.push(err101);
               }
               errors++;
             }
-            if (data38.retentionSeconds === undefined) {
-              const err100 = {
+            if (data39.retentionSeconds === undefined) {
+              const err102 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -35956,15 +35990,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err100];
+                vErrors = [err102];
               } else {
-                vErrors.push(err100);
+                vErrors.push(err102);
               }
               errors++;
             }
-            for (const key5 in data38) {
+            for (const key5 in data39) {
               if (!(key5 === 'service' || key5 === 'clusterDomain' || key5 === 'retentionSeconds')) {
-                const err101 = {
+                const err103 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -35972,18 +36006,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err101];
+                  vErrors = [err103];
                 } else {
-                  vErrors.push(err101);
+                  vErrors.push(err103);
                 }
                 errors++;
               }
             }
-            if (data38.service !== undefined) {
-              const data39 = data38.service;
-              if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
-                if (data39.namespace === undefined) {
-                  const err102 = {
+            if (data39.service !== undefined) {
+              const data40 = data39.service;
+              if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
+                if (data40.namespace === undefined) {
+                  const err104 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -35991,14 +36025,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err102];
+                    vErrors = [err104];
                   } else {
-                    vErrors.push(err102);
+                    vErrors.push(err104);
                   }
                   errors++;
                 }
-                if (data39.name === undefined) {
-                  const err103 = {
+                if (data40.name === undefined) {
+                  const err105 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -36006,55 +36040,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err103];
+                    vErrors = [err105];
                   } else {
-                    vErrors.push(err103);
+                    vErrors.push(err105);
                   }
                   errors++;
                 }
-                for (const key6 in data39) {
+                for (const key6 in data40) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err104 = {
+                    const err106 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err104];
-                    } else {
-                      vErrors.push(err104);
-                    }
-                    errors++;
-                  }
-                }
-                if (data39.namespace !== undefined) {
-                  const data40 = data39.namespace;
-                  if (typeof data40 === 'string') {
-                    if (data40.length > 63) {
-                      const err105 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err105];
-                      } else {
-                        vErrors.push(err105);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err106 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err106];
@@ -36064,13 +36063,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data39.name !== undefined) {
-                  const data41 = data39.name;
+                if (data40.namespace !== undefined) {
+                  const data41 = data40.namespace;
                   if (typeof data41 === 'string') {
                     if (data41.length > 63) {
                       const err107 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -36084,8 +36084,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err108 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -36098,47 +36098,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data40.name !== undefined) {
+                  const data42 = data40.name;
+                  if (typeof data42 === 'string') {
+                    if (data42.length > 63) {
+                      const err109 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err109];
+                      } else {
+                        vErrors.push(err109);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err110 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err110];
+                    } else {
+                      vErrors.push(err110);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err109 = {
+                const err111 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err109];
-                } else {
-                  vErrors.push(err109);
-                }
-                errors++;
-              }
-            }
-            if (data38.clusterDomain !== undefined) {
-              const data42 = data38.clusterDomain;
-              if (typeof data42 === 'string') {
-                if (data42.length > 253) {
-                  const err110 = {
-                    instancePath: instancePath + '/spec/dns/clusterDomain',
-                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err110];
-                  } else {
-                    vErrors.push(err110);
-                  }
-                  errors++;
-                }
-              } else {
-                const err111 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err111];
@@ -36148,10 +36148,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data38.retentionSeconds !== undefined) {
-              const data43 = data38.retentionSeconds;
-              if (!(typeof data43 == 'number' && !(data43 % 1) && !isNaN(data43) && isFinite(data43))) {
-                const err112 = {
+            if (data39.clusterDomain !== undefined) {
+              const data43 = data39.clusterDomain;
+              if (typeof data43 === 'string') {
+                if (data43.length > 253) {
+                  const err112 = {
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err112];
+                  } else {
+                    vErrors.push(err112);
+                  }
+                  errors++;
+                }
+              } else {
+                const err113 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err113];
+                } else {
+                  vErrors.push(err113);
+                }
+                errors++;
+              }
+            }
+            if (data39.retentionSeconds !== undefined) {
+              const data44 = data39.retentionSeconds;
+              if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
+                const err114 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -36159,15 +36193,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err112];
+                  vErrors = [err114];
                 } else {
-                  vErrors.push(err112);
+                  vErrors.push(err114);
                 }
                 errors++;
               }
-              if (typeof data43 == 'number' && isFinite(data43)) {
-                if (data43 > 604800 || isNaN(data43)) {
-                  const err113 = {
+              if (typeof data44 == 'number' && isFinite(data44)) {
+                if (data44 > 604800 || isNaN(data44)) {
+                  const err115 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -36175,14 +36209,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err113];
+                    vErrors = [err115];
                   } else {
-                    vErrors.push(err113);
+                    vErrors.push(err115);
                   }
                   errors++;
                 }
-                if (data43 < 60 || isNaN(data43)) {
-                  const err114 = {
+                if (data44 < 60 || isNaN(data44)) {
+                  const err116 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -36190,16 +36224,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err114];
+                    vErrors = [err116];
                   } else {
-                    vErrors.push(err114);
+                    vErrors.push(err116);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err115 = {
+            const err117 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -36207,17 +36241,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err115];
+              vErrors = [err117];
             } else {
-              vErrors.push(err115);
+              vErrors.push(err117);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data44 = data3.flowHistoryMinutes;
-          if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
-            const err116 = {
+          const data45 = data3.flowHistoryMinutes;
+          if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
+            const err118 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -36225,55 +36259,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err116];
+              vErrors = [err118];
             } else {
-              vErrors.push(err116);
+              vErrors.push(err118);
             }
             errors++;
           }
-          if (typeof data44 == 'number' && isFinite(data44)) {
-            if (data44 > 60 || isNaN(data44)) {
-              const err117 = {
+          if (typeof data45 == 'number' && isFinite(data45)) {
+            if (data45 > 60 || isNaN(data45)) {
+              const err119 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err117];
-              } else {
-                vErrors.push(err117);
-              }
-              errors++;
-            }
-            if (data44 < 1 || isNaN(data44)) {
-              const err118 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err118];
-              } else {
-                vErrors.push(err118);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data45 = data3.bfd;
-          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
-            if (data45.minRxMilliseconds === undefined) {
-              const err119 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err119];
@@ -36282,13 +36281,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data45.minTxMilliseconds === undefined) {
+            if (data45 < 1 || isNaN(data45)) {
               const err120 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err120];
@@ -36297,13 +36296,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data45.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data46 = data3.bfd;
+          if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
+            if (data46.minRxMilliseconds === undefined) {
               const err121 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err121];
@@ -36312,9 +36316,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data45) {
+            if (data46.minTxMilliseconds === undefined) {
+              const err122 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err122];
+              } else {
+                vErrors.push(err122);
+              }
+              errors++;
+            }
+            if (data46.multiplier === undefined) {
+              const err123 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err123];
+              } else {
+                vErrors.push(err123);
+              }
+              errors++;
+            }
+            for (const key7 in data46) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err122 = {
+                const err124 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -36322,17 +36356,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err122];
+                  vErrors = [err124];
                 } else {
-                  vErrors.push(err122);
+                  vErrors.push(err124);
                 }
                 errors++;
               }
             }
-            if (data45.minRxMilliseconds !== undefined) {
-              const data46 = data45.minRxMilliseconds;
-              if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
-                const err123 = {
+            if (data46.minRxMilliseconds !== undefined) {
+              const data47 = data46.minRxMilliseconds;
+              if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
+                const err125 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -36340,15 +36374,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err123];
+                  vErrors = [err125];
                 } else {
-                  vErrors.push(err123);
+                  vErrors.push(err125);
                 }
                 errors++;
               }
-              if (typeof data46 == 'number' && isFinite(data46)) {
-                if (data46 > 60000 || isNaN(data46)) {
-                  const err124 = {
+              if (typeof data47 == 'number' && isFinite(data47)) {
+                if (data47 > 60000 || isNaN(data47)) {
+                  const err126 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -36356,54 +36390,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err124];
+                    vErrors = [err126];
                   } else {
-                    vErrors.push(err124);
+                    vErrors.push(err126);
                   }
                   errors++;
                 }
-                if (data46 < 100 || isNaN(data46)) {
-                  const err125 = {
+                if (data47 < 100 || isNaN(data47)) {
+                  const err127 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err125];
-                  } else {
-                    vErrors.push(err125);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data45.minTxMilliseconds !== undefined) {
-              const data47 = data45.minTxMilliseconds;
-              if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
-                const err126 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err126];
-                } else {
-                  vErrors.push(err126);
-                }
-                errors++;
-              }
-              if (typeof data47 == 'number' && isFinite(data47)) {
-                if (data47 > 60000 || isNaN(data47)) {
-                  const err127 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err127];
@@ -36412,48 +36411,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data47 < 100 || isNaN(data47)) {
-                  const err128 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err128];
-                  } else {
-                    vErrors.push(err128);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data45.multiplier !== undefined) {
-              const data48 = data45.multiplier;
+            if (data46.minTxMilliseconds !== undefined) {
+              const data48 = data46.minTxMilliseconds;
               if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
-                const err129 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err128 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err129];
+                  vErrors = [err128];
                 } else {
-                  vErrors.push(err129);
+                  vErrors.push(err128);
                 }
                 errors++;
               }
               if (typeof data48 == 'number' && isFinite(data48)) {
-                if (data48 > 20 || isNaN(data48)) {
-                  const err130 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data48 > 60000 || isNaN(data48)) {
+                  const err129 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err129];
+                  } else {
+                    vErrors.push(err129);
+                  }
+                  errors++;
+                }
+                if (data48 < 100 || isNaN(data48)) {
+                  const err130 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err130];
@@ -36462,8 +36461,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data48 < 2 || isNaN(data48)) {
-                  const err131 = {
+              }
+            }
+            if (data46.multiplier !== undefined) {
+              const data49 = data46.multiplier;
+              if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
+                const err131 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err131];
+                } else {
+                  vErrors.push(err131);
+                }
+                errors++;
+              }
+              if (typeof data49 == 'number' && isFinite(data49)) {
+                if (data49 > 20 || isNaN(data49)) {
+                  const err132 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err132];
+                  } else {
+                    vErrors.push(err132);
+                  }
+                  errors++;
+                }
+                if (data49 < 2 || isNaN(data49)) {
+                  const err133 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -36471,16 +36505,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err131];
+                    vErrors = [err133];
                   } else {
-                    vErrors.push(err131);
+                    vErrors.push(err133);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err132 = {
+            const err134 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -36488,18 +36522,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err132];
+              vErrors = [err134];
             } else {
-              vErrors.push(err132);
+              vErrors.push(err134);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data49 = data3.mirroring;
-          if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
-            if (data49.nodeInterfaces === undefined) {
-              const err133 = {
+          const data50 = data3.mirroring;
+          if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+            if (data50.nodeInterfaces === undefined) {
+              const err135 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -36507,13 +36541,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err133];
+                vErrors = [err135];
               } else {
-                vErrors.push(err133);
+                vErrors.push(err135);
               }
               errors++;
             }
-            for (const key8 in data49) {
+            for (const key8 in data50) {
               if (
                 !(
                   key8 === 'nodeInterfaces' ||
@@ -36522,47 +36556,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
-                const err134 = {
+                const err136 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err134];
-                } else {
-                  vErrors.push(err134);
-                }
-                errors++;
-              }
-            }
-            if (data49.nodeInterfaces !== undefined) {
-              const data50 = data49.nodeInterfaces;
-              if (typeof data50 !== 'string') {
-                const err135 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err135];
-                } else {
-                  vErrors.push(err135);
-                }
-                errors++;
-              }
-              if (!(data50 === 'Allowed' || data50 === 'Denied')) {
-                const err136 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err136];
@@ -36572,11 +36571,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data49.collectors !== undefined) {
-              const data51 = data49.collectors;
-              if (Array.isArray(data51)) {
-                if (data51.length > 32) {
-                  const err137 = {
+            if (data50.nodeInterfaces !== undefined) {
+              const data51 = data50.nodeInterfaces;
+              if (typeof data51 !== 'string') {
+                const err137 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err137];
+                } else {
+                  vErrors.push(err137);
+                }
+                errors++;
+              }
+              if (!(data51 === 'Allowed' || data51 === 'Denied')) {
+                const err138 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err138];
+                } else {
+                  vErrors.push(err138);
+                }
+                errors++;
+              }
+            }
+            if (data50.collectors !== undefined) {
+              const data52 = data50.collectors;
+              if (Array.isArray(data52)) {
+                if (data52.length > 32) {
+                  const err139 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -36584,18 +36618,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err137];
+                    vErrors = [err139];
                   } else {
-                    vErrors.push(err137);
+                    vErrors.push(err139);
                   }
                   errors++;
                 }
-                const len7 = data51.length;
+                const len7 = data52.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data52 = data51[i7];
-                  if (typeof data52 === 'string') {
-                    if (data52.length > 64) {
-                      const err138 = {
+                  const data53 = data52[i7];
+                  if (typeof data53 === 'string') {
+                    if (data53.length > 64) {
+                      const err140 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -36603,14 +36637,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err138];
+                        vErrors = [err140];
                       } else {
-                        vErrors.push(err138);
+                        vErrors.push(err140);
                       }
                       errors++;
                     }
                   } else {
-                    const err139 = {
+                    const err141 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -36618,25 +36652,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err139];
+                      vErrors = [err141];
                     } else {
-                      vErrors.push(err139);
+                      vErrors.push(err141);
                     }
                     errors++;
                   }
                 }
-                let i8 = data51.length;
+                let i8 = data52.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data51[i8];
+                    const item0 = data52[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err140 = {
+                      const err142 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -36644,9 +36678,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err140];
+                        vErrors = [err142];
                       } else {
-                        vErrors.push(err140);
+                        vErrors.push(err142);
                       }
                       errors++;
                       break;
@@ -36655,7 +36689,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err141 = {
+                const err143 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -36663,19 +36697,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err141];
+                  vErrors = [err143];
                 } else {
-                  vErrors.push(err141);
+                  vErrors.push(err143);
                 }
                 errors++;
               }
             }
-            if (data49.namespaceSelector !== undefined) {
-              const data53 = data49.namespaceSelector;
-              if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
-                for (const key9 in data53) {
+            if (data50.namespaceSelector !== undefined) {
+              const data54 = data50.namespaceSelector;
+              if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                for (const key9 in data54) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err142 = {
+                    const err144 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -36684,18 +36718,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err142];
+                      vErrors = [err144];
                     } else {
-                      vErrors.push(err142);
+                      vErrors.push(err144);
                     }
                     errors++;
                   }
                 }
-                if (data53.matchLabels !== undefined) {
-                  const data54 = data53.matchLabels;
-                  if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                    if (Object.keys(data54).length > 32) {
-                      const err143 = {
+                if (data54.matchLabels !== undefined) {
+                  const data55 = data54.matchLabels;
+                  if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
+                    if (Object.keys(data55).length > 32) {
+                      const err145 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -36704,17 +36738,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err143];
+                        vErrors = [err145];
                       } else {
-                        vErrors.push(err143);
+                        vErrors.push(err145);
                       }
                       errors++;
                     }
-                    for (const key10 in data54) {
-                      const data55 = data54[key10];
-                      if (typeof data55 === 'string') {
-                        if (data55.length > 63) {
-                          const err144 = {
+                    for (const key10 in data55) {
+                      const data56 = data55[key10];
+                      if (typeof data56 === 'string') {
+                        if (data56.length > 63) {
+                          const err146 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -36726,14 +36760,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err144];
+                            vErrors = [err146];
                           } else {
-                            vErrors.push(err144);
+                            vErrors.push(err146);
                           }
                           errors++;
                         }
                       } else {
-                        const err145 = {
+                        const err147 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -36745,15 +36779,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err145];
+                          vErrors = [err147];
                         } else {
-                          vErrors.push(err145);
+                          vErrors.push(err147);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err146 = {
+                    const err148 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -36762,18 +36796,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err146];
+                      vErrors = [err148];
                     } else {
-                      vErrors.push(err146);
+                      vErrors.push(err148);
                     }
                     errors++;
                   }
                 }
-                if (data53.matchExpressions !== undefined) {
-                  const data56 = data53.matchExpressions;
-                  if (Array.isArray(data56)) {
-                    if (data56.length > 16) {
-                      const err147 = {
+                if (data54.matchExpressions !== undefined) {
+                  const data57 = data54.matchExpressions;
+                  if (Array.isArray(data57)) {
+                    if (data57.length > 16) {
+                      const err149 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -36782,18 +36816,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err147];
+                        vErrors = [err149];
                       } else {
-                        vErrors.push(err147);
+                        vErrors.push(err149);
                       }
                       errors++;
                     }
-                    const len8 = data56.length;
+                    const len8 = data57.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data57 = data56[i9];
-                      if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
-                        if (data57.key === undefined) {
-                          const err148 = {
+                      const data58 = data57[i9];
+                      if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
+                        if (data58.key === undefined) {
+                          const err150 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -36802,14 +36836,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err148];
+                            vErrors = [err150];
                           } else {
-                            vErrors.push(err148);
+                            vErrors.push(err150);
                           }
                           errors++;
                         }
-                        if (data57.operator === undefined) {
-                          const err149 = {
+                        if (data58.operator === undefined) {
+                          const err151 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -36818,59 +36852,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err149];
+                            vErrors = [err151];
                           } else {
-                            vErrors.push(err149);
+                            vErrors.push(err151);
                           }
                           errors++;
                         }
-                        for (const key11 in data57) {
+                        for (const key11 in data58) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err150 = {
+                            const err152 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err150];
-                            } else {
-                              vErrors.push(err150);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data57.key !== undefined) {
-                          const data58 = data57.key;
-                          if (typeof data58 === 'string') {
-                            if (data58.length > 317) {
-                              const err151 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err151];
-                              } else {
-                                vErrors.push(err151);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err152 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err152];
@@ -36880,10 +36876,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data57.operator !== undefined) {
-                          const data59 = data57.operator;
-                          if (typeof data59 !== 'string') {
-                            const err153 = {
+                        if (data58.key !== undefined) {
+                          const data59 = data58.key;
+                          if (typeof data59 === 'string') {
+                            if (data59.length > 317) {
+                              const err153 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err153];
+                              } else {
+                                vErrors.push(err153);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err154 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err154];
+                            } else {
+                              vErrors.push(err154);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data58.operator !== undefined) {
+                          const data60 = data58.operator;
+                          if (typeof data60 !== 'string') {
+                            const err155 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -36893,16 +36927,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err153];
+                              vErrors = [err155];
                             } else {
-                              vErrors.push(err153);
+                              vErrors.push(err155);
                             }
                             errors++;
                           }
                           if (
-                            !(data59 === 'In' || data59 === 'NotIn' || data59 === 'Exists' || data59 === 'DoesNotExist')
+                            !(data60 === 'In' || data60 === 'NotIn' || data60 === 'Exists' || data60 === 'DoesNotExist')
                           ) {
-                            const err154 = {
+                            const err156 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -36916,18 +36950,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err154];
+                              vErrors = [err156];
                             } else {
-                              vErrors.push(err154);
+                              vErrors.push(err156);
                             }
                             errors++;
                           }
                         }
-                        if (data57.values !== undefined) {
-                          const data60 = data57.values;
-                          if (Array.isArray(data60)) {
-                            if (data60.length > 32) {
-                              const err155 = {
+                        if (data58.values !== undefined) {
+                          const data61 = data58.values;
+                          if (Array.isArray(data61)) {
+                            if (data61.length > 32) {
+                              const err157 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -36937,18 +36971,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err155];
+                                vErrors = [err157];
                               } else {
-                                vErrors.push(err155);
+                                vErrors.push(err157);
                               }
                               errors++;
                             }
-                            const len9 = data60.length;
+                            const len9 = data61.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data61 = data60[i10];
-                              if (typeof data61 === 'string') {
-                                if (data61.length > 63) {
-                                  const err156 = {
+                              const data62 = data61[i10];
+                              if (typeof data62 === 'string') {
+                                if (data62.length > 63) {
+                                  const err158 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -36962,14 +36996,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err156];
+                                    vErrors = [err158];
                                   } else {
-                                    vErrors.push(err156);
+                                    vErrors.push(err158);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err157 = {
+                                const err159 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -36983,15 +37017,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err157];
+                                  vErrors = [err159];
                                 } else {
-                                  vErrors.push(err157);
+                                  vErrors.push(err159);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err158 = {
+                            const err160 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -37001,15 +37035,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err158];
+                              vErrors = [err160];
                             } else {
-                              vErrors.push(err158);
+                              vErrors.push(err160);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err159 = {
+                        const err161 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -37018,15 +37052,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err159];
+                          vErrors = [err161];
                         } else {
-                          vErrors.push(err159);
+                          vErrors.push(err161);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err160 = {
+                    const err162 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -37035,15 +37069,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err160];
+                      vErrors = [err162];
                     } else {
-                      vErrors.push(err160);
+                      vErrors.push(err162);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err161 = {
+                const err163 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -37051,17 +37085,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err161];
+                  vErrors = [err163];
                 } else {
-                  vErrors.push(err161);
+                  vErrors.push(err163);
                 }
                 errors++;
               }
             }
-            if (data49.sessionsPerNamespace !== undefined) {
-              const data62 = data49.sessionsPerNamespace;
-              if (!(typeof data62 == 'number' && !(data62 % 1) && !isNaN(data62) && isFinite(data62))) {
-                const err162 = {
+            if (data50.sessionsPerNamespace !== undefined) {
+              const data63 = data50.sessionsPerNamespace;
+              if (!(typeof data63 == 'number' && !(data63 % 1) && !isNaN(data63) && isFinite(data63))) {
+                const err164 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -37069,15 +37103,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err162];
+                  vErrors = [err164];
                 } else {
-                  vErrors.push(err162);
+                  vErrors.push(err164);
                 }
                 errors++;
               }
-              if (typeof data62 == 'number' && isFinite(data62)) {
-                if (data62 > 1000 || isNaN(data62)) {
-                  const err163 = {
+              if (typeof data63 == 'number' && isFinite(data63)) {
+                if (data63 > 1000 || isNaN(data63)) {
+                  const err165 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -37085,14 +37119,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err163];
+                    vErrors = [err165];
                   } else {
-                    vErrors.push(err163);
+                    vErrors.push(err165);
                   }
                   errors++;
                 }
-                if (data62 < 0 || isNaN(data62)) {
-                  const err164 = {
+                if (data63 < 0 || isNaN(data63)) {
+                  const err166 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -37100,16 +37134,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err164];
+                    vErrors = [err166];
                   } else {
-                    vErrors.push(err164);
+                    vErrors.push(err166);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err165 = {
+            const err167 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -37117,19 +37151,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err165];
+              vErrors = [err167];
             } else {
-              vErrors.push(err165);
+              vErrors.push(err167);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data63 = data3.database;
-          if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
-            for (const key12 in data63) {
+          const data64 = data3.database;
+          if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
+            for (const key12 in data64) {
               if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err166 = {
+                const err168 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -37137,18 +37171,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err166];
+                  vErrors = [err168];
                 } else {
-                  vErrors.push(err166);
+                  vErrors.push(err168);
                 }
                 errors++;
               }
             }
-            if (data63.northbound !== undefined) {
-              const data64 = data63.northbound;
-              if (Array.isArray(data64)) {
-                if (data64.length > 5) {
-                  const err167 = {
+            if (data64.northbound !== undefined) {
+              const data65 = data64.northbound;
+              if (Array.isArray(data65)) {
+                if (data65.length > 5) {
+                  const err169 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -37156,14 +37190,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err167];
+                    vErrors = [err169];
                   } else {
-                    vErrors.push(err167);
+                    vErrors.push(err169);
                   }
                   errors++;
                 }
-                if (data64.length < 1) {
-                  const err168 = {
+                if (data65.length < 1) {
+                  const err170 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -37171,18 +37205,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err168];
+                    vErrors = [err170];
                   } else {
-                    vErrors.push(err168);
+                    vErrors.push(err170);
                   }
                   errors++;
                 }
-                const len10 = data64.length;
+                const len10 = data65.length;
                 for (let i11 = 0; i11 < len10; i11++) {
-                  const data65 = data64[i11];
-                  if (typeof data65 === 'string') {
-                    if (data65.length > 253) {
-                      const err169 = {
+                  const data66 = data65[i11];
+                  if (typeof data66 === 'string') {
+                    if (data66.length > 253) {
+                      const err171 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i11,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -37190,14 +37224,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err169];
+                        vErrors = [err171];
                       } else {
-                        vErrors.push(err169);
+                        vErrors.push(err171);
                       }
                       errors++;
                     }
                   } else {
-                    const err170 = {
+                    const err172 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i11,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -37205,15 +37239,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err170];
+                      vErrors = [err172];
                     } else {
-                      vErrors.push(err170);
+                      vErrors.push(err172);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err171 = {
+                const err173 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -37221,18 +37255,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err171];
+                  vErrors = [err173];
                 } else {
-                  vErrors.push(err171);
+                  vErrors.push(err173);
                 }
                 errors++;
               }
             }
-            if (data63.southbound !== undefined) {
-              const data66 = data63.southbound;
-              if (Array.isArray(data66)) {
-                if (data66.length > 5) {
-                  const err172 = {
+            if (data64.southbound !== undefined) {
+              const data67 = data64.southbound;
+              if (Array.isArray(data67)) {
+                if (data67.length > 5) {
+                  const err174 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -37240,14 +37274,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err172];
+                    vErrors = [err174];
                   } else {
-                    vErrors.push(err172);
+                    vErrors.push(err174);
                   }
                   errors++;
                 }
-                if (data66.length < 1) {
-                  const err173 = {
+                if (data67.length < 1) {
+                  const err175 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -37255,18 +37289,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err173];
+                    vErrors = [err175];
                   } else {
-                    vErrors.push(err173);
+                    vErrors.push(err175);
                   }
                   errors++;
                 }
-                const len11 = data66.length;
+                const len11 = data67.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data67 = data66[i12];
-                  if (typeof data67 === 'string') {
-                    if (data67.length > 253) {
-                      const err174 = {
+                  const data68 = data67[i12];
+                  if (typeof data68 === 'string') {
+                    if (data68.length > 253) {
+                      const err176 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i12,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -37274,14 +37308,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err174];
+                        vErrors = [err176];
                       } else {
-                        vErrors.push(err174);
+                        vErrors.push(err176);
                       }
                       errors++;
                     }
                   } else {
-                    const err175 = {
+                    const err177 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i12,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -37289,54 +37323,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err175];
+                      vErrors = [err177];
                     } else {
-                      vErrors.push(err175);
+                      vErrors.push(err177);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err176 = {
+                const err178 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err176];
-                } else {
-                  vErrors.push(err176);
-                }
-                errors++;
-              }
-            }
-            if (data63.tlsSecret !== undefined) {
-              const data68 = data63.tlsSecret;
-              if (typeof data68 === 'string') {
-                if (data68.length > 253) {
-                  const err177 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err177];
-                  } else {
-                    vErrors.push(err177);
-                  }
-                  errors++;
-                }
-              } else {
-                const err178 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err178];
@@ -37346,8 +37346,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data64.tlsSecret !== undefined) {
+              const data69 = data64.tlsSecret;
+              if (typeof data69 === 'string') {
+                if (data69.length > 253) {
+                  const err179 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err179];
+                  } else {
+                    vErrors.push(err179);
+                  }
+                  errors++;
+                }
+              } else {
+                const err180 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err180];
+                } else {
+                  vErrors.push(err180);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err179 = {
+            const err181 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -37355,15 +37389,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err179];
+              vErrors = [err181];
             } else {
-              vErrors.push(err179);
+              vErrors.push(err181);
             }
             errors++;
           }
         }
       } else {
-        const err180 = {
+        const err182 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -37371,17 +37405,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err180];
+          vErrors = [err182];
         } else {
-          vErrors.push(err180);
+          vErrors.push(err182);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data69 = data.status;
-      if (!(data69 && typeof data69 == 'object' && !Array.isArray(data69))) {
-        const err181 = {
+      const data70 = data.status;
+      if (!(data70 && typeof data70 == 'object' && !Array.isArray(data70))) {
+        const err183 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -37389,15 +37423,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err181];
+          vErrors = [err183];
         } else {
-          vErrors.push(err181);
+          vErrors.push(err183);
         }
         errors++;
       }
     }
   } else {
-    const err182 = {
+    const err184 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -37405,9 +37439,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err182];
+      vErrors = [err184];
     } else {
-      vErrors.push(err182);
+      vErrors.push(err184);
     }
     errors++;
   }

@@ -49,7 +49,7 @@ export function rangeModeChanges(before: Known, { world }: Known, key: string): 
   const mode = world.derive(rangeMode, '');
   const pod = mode === before.world.derive(rangeMode, '') ? undefined : world.get('Pod', key);
   const vpc = pod && placeOfPod(world, pod)?.vpc;
-  if (!pod || vpc === undefined || !isStrictIn(world, vpc)) return [];
+  if (!pod || vpc === undefined || !isStrictIn(before.world, vpc) || !isStrictIn(world, vpc)) return [];
   const selecting = policiesSelecting(world, { namespace: pod.meta.namespace, labels: pod.labels });
   const policies = [
     ...selecting.ofCluster.map(({ meta }) => ['ClusterNetworkPolicy', meta.name] as const),

@@ -77,7 +77,7 @@ export const formats: readonly Format[] = [
     number: 4,
     installation: 'e517ee40-4598-42e0-964f-62d9a5e73dc8',
     moreObjects: [],
-    changes: {},
+    changes: { 'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination' },
   },
 ];
 

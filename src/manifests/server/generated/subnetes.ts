@@ -1132,6 +1132,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       serviceCidrs: { type: 'array', items: { type: 'string' } },
       quarantineSeconds: { type: 'integer' },
       policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
+      policyRanges: { type: 'string', enum: ['Exact', 'Legacy'] },
       misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
       narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
       connectionsPerPod: { type: 'integer' },

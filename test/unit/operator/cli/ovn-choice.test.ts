@@ -60,6 +60,9 @@ describe('the choice of OVN', () => {
     assert.throws(() => choose({ databaseNodes: ['n9'] }), /n3, n1, n2/);
     assert.throws(() => choose({ databaseNodes: ['n1', 'n2'] }), /one node or three/);
     assert.throws(() => choose({ databaseNodes: ['n1', 'n1', 'n2'] }), /n1 is named twice/);
-    assert.throws(() => choose({}, []), /no nodes/);
+  });
+
+  it('lets any Linux node hold the databases if the cluster has no nodes yet', () => {
+    assert.equal(choose({}, [])?.databaseSelector, 'kubernetes.io/os=linux');
   });
 });
