@@ -1,4 +1,4 @@
-// Item `kernel-path`: what gets through between pods on the kernel's datapath, in a guest.
+// Item `kernel-path`: what gets through between pods, and out of a private Vpc, on the kernel's datapath, in a guest.
 import { inGuest } from './guest.ts';
 import { type Finding, paired } from './measurement.ts';
 import { type PathResult, pathSizes, type Sample } from './paths.ts';
@@ -11,14 +11,39 @@ const figures: Readonly<Record<keyof Sample, { readonly what: string; readonly u
   cpu: { what: "Open vSwitch's CPU time for a gigabit of TCP", unit: 's' },
 };
 
-function figureOf({ name, rounds }: PathResult, field: keyof Sample) {
+function figureOf(
+  { name, rounds }: PathResult,
+  field: keyof Sample,
+  ceiling = 'two plain namespaces at the same Open vSwitch',
+) {
   const pairs = rounds.map(([ours, plain]) => [ours[field], plain[field]] as const);
-  const baseline = paired('two plain namespaces at the same Open vSwitch', pairs);
+  const baseline = paired(ceiling, pairs);
   return { ...baseline, what: `${name}: ${figures[field].what}`, unit: figures[field].unit, sizes: pathSizes() };
 }
 
-/** The kernel's datapath. The first page shows the slowest path without limits. */
-export async function kernelPath(): Promise<readonly Finding[]> {
+/** The kernel's datapath. */
+export const kernelPath = async (): Promise<readonly Finding[]> => [
+  ...(await betweenPods()),
+  ...(await privateEgress()),
+];
+
+/** What the node link costs traffic that leaves a private Vpc. */
+async function privateEgress(): Promise<readonly Finding[]> {
+  const { results, versions } = await inGuest<PathResult>('egress-worker.ts');
+  return results.flatMap((path) =>
+    (['mbit', 'connections'] as const).map(
+      (field): Finding => ({
+        ...figureOf(path, field, 'out of the default Vpc'),
+        item: 'kernel-path',
+        versions,
+        ...(field === 'mbit' && { goal: { of: 'ratio', atLeast: 0.8 } }),
+      }),
+    ),
+  );
+}
+
+/** The first page shows the slowest path without limits. */
+async function betweenPods(): Promise<readonly Finding[]> {
   const { results, versions } = await inGuest<PathResult>('paths-worker.ts');
   return (['mbit', 'connections', 'packets', 'roundTripMs'] as const).flatMap((field) => {
     const isMain = ({ name }: PathResult): boolean => field === 'connections' && name !== 'with limits';

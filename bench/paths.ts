@@ -5,9 +5,10 @@ import { fileURLToPath } from 'node:url';
 import type { BedNode } from '../test/support/bed/bed-node.ts';
 import { Cluster, type RunningPod } from '../test/support/bed/cluster.ts';
 import { datapathType, kernelDatapath } from '../test/support/bed/datapath.ts';
-import { endpointSlices, service } from '../test/support/expect/objects.ts';
+import { underlayHostAddress } from '../test/support/bed/external.ts';
+import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../test/support/expect/objects.ts';
 import { inForce, networkPolicy } from '../test/support/expect/policies.ts';
-import { eventually } from '../test/support/packets/traffic.ts';
+import { assertReaches, eventually } from '../test/support/packets/traffic.ts';
 import { run } from '../tools/command.ts';
 import { size } from './runner.ts';
 
@@ -76,6 +77,40 @@ export async function measurePaths(): Promise<readonly PathResult[]> {
     });
   } finally {
     await pin(process.pid, cores);
+    await cluster.down();
+  }
+}
+
+/** Measures the path to a host outside from a private Vpc, in turns with the same path from the default Vpc. */
+export async function measureEgress(): Promise<readonly PathResult[]> {
+  const { DATA_ROUNDS, DATA_SECONDS } = pathSizes();
+  const cluster = await Cluster.up({ nodes: 1, external: true });
+  try {
+    const to = { netns: cluster.bed.external.underlayHost.netns, address: underlayHostAddress.ipv4 };
+    await cluster.namespaces('tenant');
+    await cluster.apply(
+      vpc('tenant', { allowedPrivateCidrs: [`${to.address}/32`] }),
+      subnet('tenant', 'tenant', ['10.1.0.0/24'], { ...namespaceNamed('tenant'), egress: { mode: 'Distributed' } }),
+    );
+    await cluster.wait('subnets.subnetes.io/tenant');
+    const pathFrom = async (namespace: string): Promise<Path> => {
+      const pod = await cluster.runPod('client', { node: 'n1', namespace });
+      // A Service turns on OVN's connection tracking, as in any real Vpc.
+      const served = [{ name: 'tcp', protocol: 'TCP', port }];
+      await cluster.apply(service('talk', namespace, served), ...endpointSlices('talk', namespace, served, [pod]));
+      await assertReaches(pod.from, to.address);
+      return { from: pod.netns, to };
+    };
+    const paths = { tenant: await pathFrom('tenant'), usual: await pathFrom('default') };
+    await inForce(cluster, 'default');
+    const switches = await Promise.all(cluster.bed.nodes.map(switchProcess));
+    const rounds: (readonly [Sample, Sample])[] = [];
+    while (rounds.length < DATA_ROUNDS) {
+      const samples = await measure(paths, DATA_SECONDS, switches);
+      rounds.push([samples.get('tenant')!, samples.get('usual')!]);
+    }
+    return [{ name: 'out of a private Vpc', rounds }];
+  } finally {
     await cluster.down();
   }
 }

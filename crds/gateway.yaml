@@ -56,7 +56,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Connects a Vpc to an External Subnet through one active node, with others on standby.
+          description: Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby.
           properties:
             apiVersion:
               type: string
@@ -146,8 +146,18 @@ spec:
                       enum:
                         - Enabled
                         - Disabled
-                  required:
-                    - subnet
+                    nodeAddress:
+                      type: boolean
+                      description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                  x-kubernetes-validations:
+                    - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
+                      message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
+                    - rule: "!(has(self.nodeAddress) && self.nodeAddress) || !(has(self.addresses) || has(self.nextHops) || self.bfd == 'Enabled')"
+                      fieldPath: .nodeAddress
+                      message: "can't be used with addresses, nextHops or bfd, because the node's own address and routes apply: remove them"
+                    - rule: (has(self.nodeAddress) && self.nodeAddress) == (has(oldSelf.nodeAddress) && oldSelf.nodeAddress)
+                      fieldPath: .nodeAddress
+                      message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
                   description: "Where floating addresses are translated; Centralized: on the active node of the Gateway; Distributed: on the pod's node, if that has a NIC of its own in the physical network and the pod answers for no Service of this Gateway."
@@ -307,6 +317,9 @@ spec:
                 - rule: "!has(self.qos) || self.external.bfd != 'Enabled'"
                   fieldPath: .qos
                   message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two"
+                - rule: "!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)"
+                  fieldPath: .qos
+                  message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -374,7 +387,7 @@ spec:
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: Its addresses, the router's first.
+                  description: Its addresses, the router's first; with external.nodeAddress, the InternalIPs of the active node.
                   maxItems: 8
                   items:
                     type: string

@@ -183,9 +183,10 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                        description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
                         enum:
                           - Gateway
+                          - Nodes
                           - None
                       allowFrom:
                         type: array
@@ -422,6 +423,32 @@ spec:
                       x-kubernetes-list-map-keys:
                         - namespace
                         - name
+                exposedServices:
+                  type: array
+                  description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                  maxItems: 16
+                  items:
+                    type: string
+                    description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                    maxLength: 63
+                    x-kubernetes-validations:
+                      - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                        message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                        messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                  x-kubernetes-list-type: set
+                sharedServices:
+                  type: array
+                  description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                  maxItems: 16
+                  items:
+                    type: string
+                    description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                    maxLength: 63
+                    x-kubernetes-validations:
+                      - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                        message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                        messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                  x-kubernetes-list-type: set
             status:
               type: object
               description: The observed state, written by the controller.
@@ -857,9 +884,10 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                            description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
                             enum:
                               - Gateway
+                              - Nodes
                               - None
                           allowFrom:
                             type: array
@@ -977,6 +1005,32 @@ spec:
                       x-kubernetes-list-map-keys:
                         - namespace
                         - name
+                    exposedServices:
+                      type: array
+                      description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                      maxItems: 16
+                      items:
+                        type: string
+                        description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      x-kubernetes-list-type: set
+                    sharedServices:
+                      type: array
+                      description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                      maxItems: 16
+                      items:
+                        type: string
+                        description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      x-kubernetes-list-type: set
                   required:
                     - class
                     - ranges

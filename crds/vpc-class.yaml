@@ -182,6 +182,30 @@ spec:
                       x-kubernetes-list-map-keys:
                         - namespace
                         - name
+                    allowedPrivateCidrs:
+                      type: array
+                      description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                      minItems: 1
+                      maxItems: 64
+                      items:
+                        type: string
+                        description: An IPv4 or IPv6 network in canonical form, for example 10.1.0.0/24 or fd00:10:1::/64.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isCIDR(self)
+                            message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                          - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                            message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                          - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                      x-kubernetes-list-type: set
+                    connectionsPerNode:
+                      type: integer
+                      description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                      format: int32
+                      minimum: 1
+                      maximum: 1048576
                 subnet:
                   type: object
                   description: Fields that are copied into each Subnet.
@@ -349,8 +373,12 @@ spec:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                               message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
-                      required:
-                        - subnet
+                        nodeAddress:
+                          type: boolean
+                          description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                      x-kubernetes-validations:
+                        - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
+                          message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
                       description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
@@ -495,6 +523,10 @@ spec:
                             - rate
                   required:
                     - external
+                  x-kubernetes-validations:
+                    - rule: "!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)"
+                      fieldPath: .qos
+                      message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
                 sharedVpc:
                   type: string
                   description: The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
@@ -541,6 +573,82 @@ spec:
                   enum:
                     - All
                     - Additional
+                grants:
+                  type: object
+                  description: What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+                  properties:
+                    nodeEgress:
+                      type: boolean
+                      description: "Lets the Subnets of a claim use egress: Nodes."
+                    exposedServices:
+                      type: boolean
+                      description: Lets a claim expose Services of its namespace at their NodePorts.
+                    sharedServices:
+                      type: object
+                      description: Lets a claim share Services of its namespace with these clients.
+                      properties:
+                        namespaceSelector:
+                          type: object
+                          description: The namespaces whose pods in the default Vpc may connect.
+                          properties:
+                            matchLabels:
+                              type: object
+                              description: Labels that an object must have with exactly these values.
+                              maxProperties: 32
+                              additionalProperties:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-validations:
+                                - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                  message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            matchExpressions:
+                              type: array
+                              description: Conditions that an object's labels must all meet.
+                              maxItems: 16
+                              items:
+                                type: object
+                                description: One condition on one label.
+                                properties:
+                                  key:
+                                    type: string
+                                    description: The label's key.
+                                    maxLength: 317
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                        message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  operator:
+                                    type: string
+                                    description: How the label's value relates to the values.
+                                    enum:
+                                      - In
+                                      - NotIn
+                                      - Exists
+                                      - DoesNotExist
+                                  values:
+                                    type: array
+                                    description: The values of In and NotIn; absent otherwise.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                  - key
+                                  - operator
+                                x-kubernetes-validations:
+                                  - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                    message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                  - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                    message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                              x-kubernetes-list-type: atomic
+                      required:
+                        - namespaceSelector
               required:
                 - ranges
                 - limits
@@ -557,6 +665,9 @@ spec:
                 - rule: has(self.interfaces) == has(oldSelf.interfaces) && (!has(self.interfaces) || self.interfaces == oldSelf.interfaces)
                   fieldPath: .interfaces
                   message: "can't be changed, because pods run in the networks of this class: create another VpcClass"
+                - rule: "!has(self.sharedVpc) || !has(self.grants)"
+                  fieldPath: .grants
+                  message: "can't be used with sharedVpc, because the settings of that Vpc apply: remove one of the two"
             status:
               type: object
               description: The observed state, written by the controller.

@@ -409,6 +409,153 @@ spec:
                   enum:
                     - Flooded
                     - Joined
+                exposedServices:
+                  type: array
+                  description: Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+                  maxItems: 64
+                  items:
+                    type: object
+                    description: A Kubernetes Service.
+                    properties:
+                      namespace:
+                        type: string
+                        description: The namespace of the Service, for example kube-system.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: The name of the Service, for example kube-dns.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    required:
+                      - namespace
+                      - name
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
+                sharedServices:
+                  type: array
+                  description: Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+                  maxItems: 16
+                  items:
+                    type: object
+                    description: A Service and its clients.
+                    properties:
+                      namespace:
+                        type: string
+                        description: The namespace of the Service.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      name:
+                        type: string
+                        description: The name of the Service.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      namespaceSelector:
+                        type: object
+                        description: The namespaces whose pods in the default Vpc may connect.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values of In and NotIn; absent otherwise.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                    required:
+                      - namespace
+                      - name
+                      - namespaceSelector
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - namespace
+                    - name
+                allowedPrivateCidrs:
+                  type: array
+                  description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                  minItems: 1
+                  maxItems: 64
+                  items:
+                    type: string
+                    description: An IPv4 or IPv6 network in canonical form, for example 10.1.0.0/24 or fd00:10:1::/64.
+                    maxLength: 64
+                    x-kubernetes-validations:
+                      - rule: isCIDR(self)
+                        message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                        messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                      - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                        message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                      - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                        message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                  x-kubernetes-list-type: set
+                connectionsPerNode:
+                  type: integer
+                  description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                  format: int32
+                  minimum: 1
+                  maximum: 1048576
             status:
               type: object
               description: The observed state, written by the controller.
@@ -531,6 +678,52 @@ spec:
                   items:
                     type: string
                     maxLength: 43
+                  x-kubernetes-list-type: atomic
+                exposedServices:
+                  type: array
+                  description: The Services of spec.exposedServices that are in effect, each as namespace/name.
+                  maxItems: 64
+                  items:
+                    type: string
+                    maxLength: 127
+                  x-kubernetes-list-type: atomic
+                sharedServices:
+                  type: array
+                  description: The Services of spec.sharedServices that are in effect, each as namespace/name.
+                  maxItems: 16
+                  items:
+                    type: string
+                    maxLength: 127
+                  x-kubernetes-list-type: atomic
+                nodeGateways:
+                  type: array
+                  description: The Gateways of this Vpc with external.nodeAddress, from which the agents learn which nodes must connect them.
+                  maxItems: 4096
+                  items:
+                    type: object
+                    description: One Gateway.
+                    properties:
+                      name:
+                        type: string
+                        description: The name of the Gateway.
+                        maxLength: 63
+                      link:
+                        type: integer
+                        description: The permanent number in the names of its interfaces on a node.
+                        minimum: 0
+                        maximum: 4095
+                      nodes:
+                        type: array
+                        description: The active node and the standby nodes, sorted by name.
+                        maxItems: 32
+                        items:
+                          type: string
+                          maxLength: 253
+                        x-kubernetes-list-type: atomic
+                    required:
+                      - name
+                      - link
+                      - nodes
                   x-kubernetes-list-type: atomic
               default:
                 conditions:
@@ -3201,6 +3394,30 @@ spec:
                       x-kubernetes-list-map-keys:
                         - namespace
                         - name
+                    allowedPrivateCidrs:
+                      type: array
+                      description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                      minItems: 1
+                      maxItems: 64
+                      items:
+                        type: string
+                        description: An IPv4 or IPv6 network in canonical form, for example 10.1.0.0/24 or fd00:10:1::/64.
+                        maxLength: 64
+                        x-kubernetes-validations:
+                          - rule: isCIDR(self)
+                            message: "is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64"
+                            messageExpression: "self.matches(r'[\\s,;]') ? \"has a blank, a comma or a semicolon: write one network without blanks, for example 10.1.0.0/24; in a list, write each network as an entry of its own\" : isIP(self) ? \"has no prefix length: write a network, for example 10.1.0.0/24; a single address is 10.1.0.5/32 or fd00:10:1::5/128\" : !self.contains(':') && self.matches('(^|[./-])0[0-9]') ? \"has a number with a leading zero: write it without, for example 10.1.0.0/24 instead of 010.1.0.0/24\" : self.matches('/[0-9]+[.]') ? \"has a netmask: write the prefix length instead, for example /24 instead of /255.255.255.0\" : \"is not a network: write an address and a prefix length, for example 10.1.0.0/24 or fd00:10:1::/64\""
+                          - rule: "!isCIDR(self) || cidr(self) == cidr(self).masked()"
+                            message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
+                          - rule: "!isCIDR(self) || string(cidr(self)) == self"
+                            message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                      x-kubernetes-list-type: set
+                    connectionsPerNode:
+                      type: integer
+                      description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                      format: int32
+                      minimum: 1
+                      maximum: 1048576
                 subnet:
                   type: object
                   description: Fields that are copied into each Subnet.
@@ -3368,8 +3585,12 @@ spec:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                               message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
-                      required:
-                        - subnet
+                        nodeAddress:
+                          type: boolean
+                          description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                      x-kubernetes-validations:
+                        - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
+                          message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
                       description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
@@ -3514,6 +3735,10 @@ spec:
                             - rate
                   required:
                     - external
+                  x-kubernetes-validations:
+                    - rule: "!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)"
+                      fieldPath: .qos
+                      message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
                 sharedVpc:
                   type: string
                   description: The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
@@ -3560,6 +3785,82 @@ spec:
                   enum:
                     - All
                     - Additional
+                grants:
+                  type: object
+                  description: What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+                  properties:
+                    nodeEgress:
+                      type: boolean
+                      description: "Lets the Subnets of a claim use egress: Nodes."
+                    exposedServices:
+                      type: boolean
+                      description: Lets a claim expose Services of its namespace at their NodePorts.
+                    sharedServices:
+                      type: object
+                      description: Lets a claim share Services of its namespace with these clients.
+                      properties:
+                        namespaceSelector:
+                          type: object
+                          description: The namespaces whose pods in the default Vpc may connect.
+                          properties:
+                            matchLabels:
+                              type: object
+                              description: Labels that an object must have with exactly these values.
+                              maxProperties: 32
+                              additionalProperties:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-validations:
+                                - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                  message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            matchExpressions:
+                              type: array
+                              description: Conditions that an object's labels must all meet.
+                              maxItems: 16
+                              items:
+                                type: object
+                                description: One condition on one label.
+                                properties:
+                                  key:
+                                    type: string
+                                    description: The label's key.
+                                    maxLength: 317
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                        message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  operator:
+                                    type: string
+                                    description: How the label's value relates to the values.
+                                    enum:
+                                      - In
+                                      - NotIn
+                                      - Exists
+                                      - DoesNotExist
+                                  values:
+                                    type: array
+                                    description: The values of In and NotIn; absent otherwise.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                  - key
+                                  - operator
+                                x-kubernetes-validations:
+                                  - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                    message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                  - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                    message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                              x-kubernetes-list-type: atomic
+                      required:
+                        - namespaceSelector
               required:
                 - ranges
                 - limits
@@ -3576,6 +3877,9 @@ spec:
                 - rule: has(self.interfaces) == has(oldSelf.interfaces) && (!has(self.interfaces) || self.interfaces == oldSelf.interfaces)
                   fieldPath: .interfaces
                   message: "can't be changed, because pods run in the networks of this class: create another VpcClass"
+                - rule: "!has(self.sharedVpc) || !has(self.grants)"
+                  fieldPath: .grants
+                  message: "can't be used with sharedVpc, because the settings of that Vpc apply: remove one of the two"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -3864,9 +4168,10 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                        description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
                         enum:
                           - Gateway
+                          - Nodes
                           - None
                       allowFrom:
                         type: array
@@ -4103,6 +4408,32 @@ spec:
                       x-kubernetes-list-map-keys:
                         - namespace
                         - name
+                exposedServices:
+                  type: array
+                  description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                  maxItems: 16
+                  items:
+                    type: string
+                    description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                    maxLength: 63
+                    x-kubernetes-validations:
+                      - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                        message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                        messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                  x-kubernetes-list-type: set
+                sharedServices:
+                  type: array
+                  description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                  maxItems: 16
+                  items:
+                    type: string
+                    description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                    maxLength: 63
+                    x-kubernetes-validations:
+                      - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                        message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                        messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                  x-kubernetes-list-type: set
             status:
               type: object
               description: The observed state, written by the controller.
@@ -4538,9 +4869,10 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: "Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                            description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
                             enum:
                               - Gateway
+                              - Nodes
                               - None
                           allowFrom:
                             type: array
@@ -4658,6 +4990,32 @@ spec:
                       x-kubernetes-list-map-keys:
                         - namespace
                         - name
+                    exposedServices:
+                      type: array
+                      description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                      maxItems: 16
+                      items:
+                        type: string
+                        description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      x-kubernetes-list-type: set
+                    sharedServices:
+                      type: array
+                      description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                      maxItems: 16
+                      items:
+                        type: string
+                        description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      x-kubernetes-list-type: set
                   required:
                     - class
                     - ranges
@@ -5443,7 +5801,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Connects a Vpc to an External Subnet through one active node, with others on standby.
+          description: Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby.
           properties:
             apiVersion:
               type: string
@@ -5533,8 +5891,18 @@ spec:
                       enum:
                         - Enabled
                         - Disabled
-                  required:
-                    - subnet
+                    nodeAddress:
+                      type: boolean
+                      description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                  x-kubernetes-validations:
+                    - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
+                      message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
+                    - rule: "!(has(self.nodeAddress) && self.nodeAddress) || !(has(self.addresses) || has(self.nextHops) || self.bfd == 'Enabled')"
+                      fieldPath: .nodeAddress
+                      message: "can't be used with addresses, nextHops or bfd, because the node's own address and routes apply: remove them"
+                    - rule: (has(self.nodeAddress) && self.nodeAddress) == (has(oldSelf.nodeAddress) && oldSelf.nodeAddress)
+                      fieldPath: .nodeAddress
+                      message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
                   description: "Where floating addresses are translated; Centralized: on the active node of the Gateway; Distributed: on the pod's node, if that has a NIC of its own in the physical network and the pod answers for no Service of this Gateway."
@@ -5694,6 +6062,9 @@ spec:
                 - rule: "!has(self.qos) || self.external.bfd != 'Enabled'"
                   fieldPath: .qos
                   message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two"
+                - rule: "!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)"
+                  fieldPath: .qos
+                  message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -5761,7 +6132,7 @@ spec:
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: Its addresses, the router's first.
+                  description: Its addresses, the router's first; with external.nodeAddress, the InternalIPs of the active node.
                   maxItems: 8
                   items:
                     type: string

@@ -75,6 +75,7 @@ function hasOwnVpcs(world: World<Inputs>, { meta, granted }: Inputs['VpcClaim'],
 
 /** A team can write any address into `spec.allocated`. Those of pools are for the pods that the pools select. */
 function isUnpooled(world: World<Inputs>, { external }: GatewaySpec, text: string): boolean {
+  if (external.subnet === undefined) return false;
   const ranges = world.get('Subnet', external.subnet)?.spec.pools?.flatMap((pool) => pool.ranges) ?? [];
   return !isInRanges(
     ranges.flatMap((range) => parseEitherWay(range) ?? []),

@@ -343,7 +343,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      'egress.mode Distributed and the hybrid overlay need a nodeAttachment in the Vpc; the latter also an IPv4 range.',
+      'egress.mode Distributed without SNAT and the hybrid overlay need a nodeAttachment in the Vpc; the latter also an IPv4 range.',
     cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode or hybridOverlay.subnet.',
   },
   {

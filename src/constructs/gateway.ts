@@ -44,7 +44,7 @@ export interface GatewayExternalProps {
   /**
    * The Subnet of type External that its addresses are of.
    */
-  readonly subnet: Subnet | string;
+  readonly subnet?: Subnet | string;
   /**
    * The addresses, of each family the first is the router's and the one that Subnets leave with by default; a family of the External Subnet that is not given is allocated.
    */
@@ -57,6 +57,10 @@ export interface GatewayExternalProps {
    * Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway. Default: "Disabled".
    */
   readonly bfd?: 'Enabled' | 'Disabled';
+  /**
+   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   */
+  readonly nodeAddress?: boolean;
 }
 
 /**
@@ -117,7 +121,7 @@ export interface GatewayProps {
   readonly spec: GatewaySpecProps;
 }
 
-/** Connects a Vpc to an External Subnet through one active node, with others on standby. */
+/** Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby. */
 export class Gateway extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Gateway';

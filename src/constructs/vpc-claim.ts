@@ -25,6 +25,14 @@ export interface VpcClaimSpecProps {
    * The controller's choices, kept here so that a backup has them; what a user writes is a request.
    */
   readonly allocated?: VpcClaimAllocatedProps;
+  /**
+   * Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+   */
+  readonly exposedServices?: readonly string[];
+  /**
+   * Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+   */
+  readonly sharedServices?: readonly string[];
 }
 
 /**
@@ -52,9 +60,9 @@ export interface VpcClaimSubnetProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
+   * Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
    */
-  readonly egress?: 'Gateway' | 'None';
+  readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
    * The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
    */

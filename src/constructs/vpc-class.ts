@@ -47,6 +47,10 @@ export interface VpcClassSpecProps {
    * Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All.
    */
   readonly interfaces?: 'All' | 'Additional';
+  /**
+   * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+   */
+  readonly grants?: VpcClassGrantsProps;
 }
 
 /**
@@ -93,6 +97,14 @@ export interface VpcClassVpcProps {
    * The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
+  /**
+   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   */
+  readonly allowedPrivateCidrs?: readonly string[];
+  /**
+   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   */
+  readonly connectionsPerNode?: number;
 }
 
 /**
@@ -214,7 +226,11 @@ export interface VpcClassExternalProps {
   /**
    * The External Subnet; a Gateway that exists stays on its own.
    */
-  readonly subnet: Subnet | string;
+  readonly subnet?: Subnet | string;
+  /**
+   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   */
+  readonly nodeAddress?: boolean;
 }
 
 /**
@@ -279,6 +295,34 @@ export interface SubnetPeerProps {
    * All addresses of this range.
    */
   readonly cidr?: string;
+}
+
+/**
+ * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+ */
+export interface VpcClassGrantsProps {
+  /**
+   * Lets the Subnets of a claim use egress: Nodes.
+   */
+  readonly nodeEgress?: boolean;
+  /**
+   * Lets a claim expose Services of its namespace at their NodePorts.
+   */
+  readonly exposedServices?: boolean;
+  /**
+   * Lets a claim share Services of its namespace with these clients.
+   */
+  readonly sharedServices?: VpcClassSharedServicesProps;
+}
+
+/**
+ * Lets a claim share Services of its namespace with these clients.
+ */
+export interface VpcClassSharedServicesProps {
+  /**
+   * The namespaces whose pods in the default Vpc may connect.
+   */
+  readonly namespaceSelector: LabelSelector;
 }
 
 /** What a {@link VpcClass} is made of. */

@@ -1,7 +1,7 @@
 // Generated from crds/schemas by `make generate`: do not edit.
 import type { ApiObjectMetadata } from 'cdk8s';
 import type { Construct } from 'constructs';
-import type { PortRange, ServiceName } from '../api/generated/types.ts';
+import type { LabelSelector, PortRange, ServiceName } from '../api/generated/types.ts';
 import { apiVersion } from '../api/group.ts';
 import { NetworkResource } from './network-resource.ts';
 
@@ -33,6 +33,22 @@ export interface VpcSpecProps {
    * Which pods receive IP multicast: with Flooded, the default, all in the Subnet of the sender, with Joined those of the Vpc that joined the group.
    */
   readonly multicast?: 'Flooded' | 'Joined';
+  /**
+   * Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+   */
+  readonly exposedServices?: readonly ServiceName[];
+  /**
+   * Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+   */
+  readonly sharedServices?: readonly VpcSharedServiceProps[];
+  /**
+   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   */
+  readonly allowedPrivateCidrs?: readonly string[];
+  /**
+   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   */
+  readonly connectionsPerNode?: number;
 }
 
 /**
@@ -111,6 +127,24 @@ export interface VpcPolicyRouteProps {
    * The routers that Reroute sends the packet to.
    */
   readonly nextHops?: readonly string[];
+}
+
+/**
+ * A Service and its clients.
+ */
+export interface VpcSharedServiceProps {
+  /**
+   * The namespace of the Service.
+   */
+  readonly namespace: string;
+  /**
+   * The name of the Service.
+   */
+  readonly name: string;
+  /**
+   * The namespaces whose pods in the default Vpc may connect.
+   */
+  readonly namespaceSelector: LabelSelector;
 }
 
 /** What a {@link Vpc} is made of. */

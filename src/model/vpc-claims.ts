@@ -63,10 +63,12 @@ export const partName = ({ namespace, name }: Pick<Meta, 'namespace' | 'name'>, 
   `${namespace}--${name}${entry === undefined ? '' : `--${entry}`}`;
 
 /** The fields of a claim that need a grant. */
-export const askedBy = ({ subnets, routes, peers }: VpcClaimSpec): VpcClaimSpec => ({
+export const askedBy = ({ subnets, routes, peers, exposedServices, sharedServices }: VpcClaimSpec): VpcClaimSpec => ({
   ...(subnets && { subnets }),
   ...(routes && { routes }),
   ...(peers && { peers }),
+  ...(exposedServices && { exposedServices }),
+  ...(sharedServices && { sharedServices }),
 });
 
 /** The same for the note for backups. */
@@ -79,10 +81,15 @@ export const isUndecided = ({ meta, spec, granted }: VpcClaimFacts): boolean =>
 /** The Subnets that a claim lists, or the one that an empty claim has. */
 export const subnetEntries = (
   { subnets }: VpcClaimSpec,
-  { interfaces, gateway }: VpcClassSpec,
+  { interfaces, gateway, grants }: VpcClassSpec,
 ): readonly VpcClaimSubnet[] =>
   subnets ?? [
-    { name: 'pods', ...(interfaces !== 'Additional' && { podSelector: {} }), ...(gateway && { egress: 'Gateway' }) },
+    {
+      name: 'pods',
+      ...(interfaces !== 'Additional' && { podSelector: {} }),
+      ...(grants?.nodeEgress && { egress: 'Nodes' }),
+      ...(gateway && { egress: 'Gateway' }),
+    },
   ];
 
 /** VpcClaims by namespace. */

@@ -130,3 +130,7 @@ export function isWithin(inner: string, outer: string): boolean {
   const [small, large] = [parseCidr(inner), parseCidr(outer)];
   return small !== undefined && large !== undefined && large.prefix <= small.prefix && overlaps(small, large);
 }
+
+/** Parses a list of networks, and leaves out the entries that are none. */
+export const parseCidrs = (texts: readonly string[] = []): readonly Cidr[] =>
+  texts.flatMap((text) => parseCidr(text) ?? []);

@@ -14,6 +14,8 @@ export const internalRanges = {
   peerings: { ipv4: '169.254.144.0/20', ipv6: 'fdc7:9b1e:5ad2:3::/64' },
   /** Between the border routers of two clusters, the same in every peering. Both clusters must agree on it, so it never changes. */
   clusterLink: { ipv4: '169.254.160.0/30', ipv6: 'fdc7:9b1e:5ad2:6::/126' },
+  /** The SNAT addresses of Gateways with `external.nodeAddress`, one for each. They never reach the node's own network, where `innerRange` has the same range. */
+  nodeGateways: { ipv4: '169.254.176.0/20', ipv6: 'fdc7:9b1e:5ad2:8::/64' },
   /** Between the routers of a Vpc and its Gateways: a /30 and a /127 for each Gateway. */
   transit: { ipv4: '169.254.192.0/18', ipv6: 'fdc7:9b1e:5ad2::/64' },
 } as const;
@@ -33,3 +35,14 @@ export const linkEnds = {
 
 /** The address of a node's WireGuard devices. Nothing uses it, but a device without an address fails even the loose check of `rp_filter`. */
 export const wireGuardAddress = '169.254.129.1';
+
+/** The source addresses under which a Vpc sees the clients of its shared Services. The IPv4 range is reserved (RFC 1112). */
+export const clientAliasRanges = { ipv4: '240.0.0.0/4', ipv6: 'fdc7:9b1e:5ad2:7::/64' } as const;
+
+/** These contain the links between routers and nodes, and the source of a pod's packets to itself. */
+export const linkLocalAndInternal: readonly string[] = [
+  '169.254.0.0/16',
+  'fdc7:9b1e:5ad2::/48',
+  'fd69::/64',
+  'fe80::/10',
+];

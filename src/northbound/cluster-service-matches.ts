@@ -26,12 +26,9 @@ export function clusterServiceMatches(
   const { world, vpc, denies = false } = view;
   // Such a rule matches every packet anyway.
   if (peers.length === 0 && ports.length === 0) return [];
-  const concerns = (protocol: TrafficPort['protocol'], backend: Backend): boolean =>
-    (peers.length === 0 || peers.some((peer) => isPeer(view, peer, backend))) &&
-    (ports.length === 0 || ports.some((port) => port.protocol === protocol && isPort(view, port, backend)));
   return world.derive(clusterServices, vpc).flatMap(({ key, addresses }) =>
     world.derive(serviceRoutes, key).flatMap(({ family, protocol, port, cluster }) => {
-      const test = (backend: Backend) => concerns(protocol, backend);
+      const test = (backend: Backend) => concerns(view, { peers, ports }, protocol, backend);
       if (cluster.length === 0 || !(denies ? cluster.some(test) : cluster.every(test))) return [];
       return addresses
         .filter((text) => parseAddress(text)?.family === family)
@@ -42,6 +39,16 @@ export function clusterServiceMatches(
     }),
   );
 }
+
+/** Whether a rule for egress is about an endpoint. */
+export const concerns = (
+  view: PolicyView,
+  { peers, ports }: Pick<Traffic, 'peers' | 'ports'>,
+  protocol: TrafficPort['protocol'],
+  backend: Backend,
+): boolean =>
+  (peers.length === 0 || peers.some((peer) => isPeer(view, peer, backend))) &&
+  (ports.length === 0 || ports.some((port) => port.protocol === protocol && isPort(view, port, backend)));
 
 function isPeer({ world }: PolicyView, peer: MatchPeer, { address, pod }: Backend): boolean {
   if ('networks' in peer) {

@@ -9,6 +9,7 @@ import type { PodFacts, Protocol, ServiceFacts, ServicePort } from '../model/kub
 import { selects } from '../model/kubernetes/selector.ts';
 import { type Family, familyOf } from '../net/address.ts';
 import { formatCidr, isWithin } from '../net/cidr.ts';
+import { internalRanges } from '../net/internal-ranges.ts';
 import { asNetwork } from '../net/text.ts';
 import { kept } from '../node/services/ways.ts';
 import { equal } from '../store/equal.ts';
@@ -16,6 +17,7 @@ import { joinCidrsOf } from '../topology/addressing/join-network.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
 import { isolatedBy } from '../topology/policies/pod-set-members.ts';
 import { placeOfPod } from '../topology/services/node-doors.ts';
+import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { endpointsOfService } from '../topology/services/services.ts';
 import { addressIn, type Block } from './plan/reach-probes.ts';
 import { policyVerdict } from './policy-verdict.ts';
@@ -52,6 +54,9 @@ export interface Served {
 /** The network from which nodes reach the pods of a Vpc; none if the caller may not read the Vpc. */
 export const joinBlocks = ({ world }: Known, vpc: string): readonly Block[] =>
   joinCidrsOf(world, vpc).map((cidr) => ({ cidr: formatCidr(cidr) }));
+
+/** The networks from which the clients of an exposed Service reach a private Vpc after SNAT. */
+const serviceLinkBlocks: readonly Block[] = Object.values(internalRanges.serviceLink).map((cidr) => ({ cidr }));
 
 export const vpcOfPod = ({ world }: Pick<Known, 'world'>, pod: PodFacts): string =>
   world.get('Subnet', candidates(world, pod)[0] ?? '')?.spec.vpc ?? defaultName;
@@ -125,6 +130,8 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
         ...(isAtNodes && { atNodes }),
       },
     ];
+    if (!externalLocal && !isOnGateway && listingVpcOf(known.world, key, 'exposedServices') !== undefined)
+      return door(type, serviceLinkBlocks);
     // A Gateway keeps the client's address, as externalTrafficPolicy: Local does.
     if (type === 'LoadBalancer' && (externalLocal || isOnGateway))
       return door(type, sourceRanges.length > 0 ? [...join, ...sourceRanges.map((cidr) => ({ cidr }))] : anybody);
@@ -174,7 +181,7 @@ export function closedDoors(known: Known, key: string): readonly Door[] {
     const isOpen = (block: Block): boolean =>
       admits(known, pod, door, block) ||
       (nodes.length > 0 && nodes.every((node) => admits(known, pod, door, block, node)));
-    return equal(door.clients, join) && !join.some(isOpen);
+    return (equal(door.clients, join) || door.clients === serviceLinkBlocks) && !door.clients.some(isOpen);
   });
 }
 

@@ -7,24 +7,13 @@ import { endpointSlices, service } from '../support/expect/objects.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
 import { assertSilent, eventually, ping } from '../support/packets/traffic.ts';
 import { EncryptedCluster } from './encrypted-cluster.ts';
-import { failedLoads, serveLoads } from './loads.ts';
+import { assertCarries as assertCarriesTo, serveLoads } from './loads.ts';
 
 const port = 7000;
 const nodePort = 30002;
 const ports = (['TCP', 'UDP', 'SCTP'] as const).map((protocol) => ({ name: protocol.toLowerCase(), protocol, port }));
 
-/** Sends a TCP write that is offloaded, a datagram that is fragmented, and SCTP, and wants them echoed from both addresses. */
-async function assertCarries(netns: string, addresses: readonly string[], to = port): Promise<void> {
-  assert.equal(addresses.length, 2);
-  for (const address of addresses) {
-    await eventually(
-      `${address} is reached`,
-      30,
-      async () => (await failedLoads(netns, address, to, ['tcp:1'])).length === 0,
-    );
-    assert.deepEqual(await failedLoads(netns, address, to, ['tcp:200000', 'udp:5000', 'sctp:10']), []);
-  }
-}
+const assertCarries = (netns: string, addresses: readonly string[], to = port) => assertCarriesTo(netns, addresses, to);
 
 describe("the kernel's datapath", function () {
   this.timeout(240_000);

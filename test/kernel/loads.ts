@@ -1,8 +1,10 @@
 // Runs loads.py, which sends and echoes large TCP writes, fragmented UDP and SCTP.
+import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
 import { run } from '../../tools/command.ts';
 import type { BedLedger } from '../support/bed/bed-ledger.ts';
 import { Daemon } from '../support/bed/processes.ts';
+import { eventually } from '../support/packets/traffic.ts';
 
 const python = '/usr/bin/python3';
 const script = ['-S', fileURLToPath(new URL('loads.py', import.meta.url))];
@@ -30,4 +32,17 @@ export async function failedLoads(
     timeout: 120_000,
   });
   return Object.entries(JSON.parse(stdout)).map(([load, problem]) => `${address} ${load} ${problem}`);
+}
+
+/** Sends a TCP write that is offloaded, a datagram that is fragmented, and SCTP, and wants them echoed from both addresses. */
+export async function assertCarries(netns: string, addresses: readonly string[], to: number): Promise<void> {
+  assert.equal(addresses.length, 2);
+  for (const address of addresses) {
+    await eventually(
+      `${address} is reached`,
+      30,
+      async () => (await failedLoads(netns, address, to, ['tcp:1'])).length === 0,
+    );
+    assert.deepEqual(await failedLoads(netns, address, to, ['tcp:200000', 'udp:5000', 'sctp:10']), []);
+  }
 }

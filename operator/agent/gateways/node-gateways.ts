@@ -1,4 +1,4 @@
-/** The agent's part in Gateways. Only a node with a NIC in a ProviderNetwork can carry one, so other nodes don't watch them. */
+/** The agent's part in Gateways. Only a node with a NIC in a ProviderNetwork or with a Gateway's link can carry one, so other nodes don't watch them. */
 import { join } from 'node:path';
 import { type Gateway, kinds } from '../../../src/api/index.ts';
 import { type KubeClient, type KubeObject, Reflector } from '../../../src/kube/index.ts';
@@ -7,6 +7,7 @@ import { compare } from '../../../src/model/precedence.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { announcements, gatewayPlaceOf, nodeTranslations } from '../../../src/node/gateways/gateways-on-node.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
+import { gatewayLinks } from '../../../src/node/node-links/node-links.ts';
 import { gatewayRouterName } from '../../../src/northbound/names.ts';
 import type { Store } from '../../../src/store/store.ts';
 import type { Followed } from '../followed.ts';
@@ -66,7 +67,7 @@ export class NodeGateways {
   follow(followed: Followed): void {
     followed.add(
       'need for Gateways',
-      (world) => world.all('Uplink').length > 0,
+      (world) => world.all('Uplink').length > 0 || world.derive(gatewayLinks, this.#node).length > 0,
       (isNeeded) => isNeeded && this.#watch.start(),
     );
     followed.add(

@@ -4,6 +4,8 @@
  */
 import type { Log } from '../../../src/log.ts';
 import { familyOf } from '../../../src/net/address.ts';
+import { isInRanges, parseCidrs } from '../../../src/net/cidr.ts';
+import { internalRanges } from '../../../src/net/internal-ranges.ts';
 import { localhost } from '../../../src/node/services/host-ports.ts';
 import type { NodeServices, Way } from '../../../src/node/services/node-services.ts';
 import { CommandError, runCommand } from '../host/command.ts';
@@ -15,6 +17,8 @@ interface Flow {
   readonly port: string;
   /** The address that answers. */
   readonly replier: string;
+  /** Present if that is the address of a link, where only the port tells the endpoints apart. */
+  readonly relayPort?: string;
 }
 
 /** The node's own flows have the default zone. OVN keeps those of pods in the same kernel table, in zones of their own (conntrack(8), --zone). */
@@ -34,10 +38,12 @@ export async function endStaleFlows(services: NodeServices, log: Log, recent: re
       const stale = new Map<string, Flow>();
       for (const flow of parseFlows(await runCommand('conntrack', ['-L', '-p', 'udp', '-f', family, ...nodeZone]))) {
         const repliers = rightful.get(`${flow.destination} ${flow.port}`);
-        if (repliers && !repliers.has(flow.replier)) stale.set(Object.values(flow).join(' '), flow);
+        if (repliers && !repliers.has(replierKey(flow.replier, flow.relayPort)))
+          stale.set(Object.values(flow).join(' '), flow);
       }
-      for (const { destination, port, replier } of stale.values()) {
+      for (const { destination, port, replier, relayPort } of stale.values()) {
         const whole = ['--orig-dst', destination, '--orig-port-dst', port, '--reply-src', replier];
+        if (relayPort !== undefined) whole.push('--reply-port-src', relayPort);
         await deleteFlows(['-p', 'udp', '-f', family, ...nodeZone, ...whole]);
         log.info('ended UDP flows to an endpoint that is gone', { destination, port, replier });
       }
@@ -67,7 +73,14 @@ function repliersOf({ own, forwards }: NodeServices): ReadonlyMap<string, Readon
 }
 
 const targetsOf = (way: Way | undefined): readonly string[] =>
-  way === undefined || typeof way === 'string' ? [] : way.to.map(({ address }) => address);
+  way === undefined || typeof way === 'string'
+    ? []
+    : [...way.to, ...(way.withSnat?.to ?? [])].map(({ address, port }) => replierKey(address, port));
+
+const linkRanges = parseCidrs(Object.values(internalRanges.nodeCables));
+
+const replierKey = (address: string, port: string | number | undefined): string =>
+  isInRanges(linkRanges, address) ? `${address} ${port}` : address;
 
 /** Lines such as `udp 17 29 src=A dst=B sport=1 dport=2 [UNREPLIED] src=C dst=D sport=3 dport=4 mark=0 use=1`. */
 export function parseFlows(text: string): readonly Flow[] {
@@ -77,6 +90,8 @@ export function parseFlows(text: string): readonly Flow[] {
     const [destination] = values('dst');
     const [port] = values('dport');
     const [, replier] = values('src');
-    return destination && port && replier ? [{ destination, port, replier }] : [];
+    if (!destination || !port || !replier) return [];
+    const relayPort = isInRanges(linkRanges, replier) ? values('sport')[1] : undefined;
+    return [{ destination, port, replier, ...(relayPort && { relayPort }) }];
   });
 }

@@ -6,7 +6,7 @@ import { nodeAttachments } from '../../../src/node/attachments/node-attachments.
 import { routerChecks } from '../../../src/node/attachments/router-checks.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { kernelFeatures, kernelOfFeature, type OwnedObjects, wantedKernel } from '../../../src/node/kernel-features.ts';
-import { nodeLinks, serviceLinks } from '../../../src/node/node-links/node-links.ts';
+import { gatewayLinks, nodeLinks, serviceLinks } from '../../../src/node/node-links/node-links.ts';
 import { probedLinks } from '../../../src/node/node-links/probe-steering.ts';
 import type { Line } from '../../../src/reconcile/line.ts';
 import type { Store, World } from '../../../src/store/store.ts';
@@ -119,7 +119,11 @@ export class NodeKernel {
     followed.add(
       'ports of node links',
       (world) =>
-        [...world.derive(nodeLinks, node), ...world.derive(serviceLinks, node)].map(({ devices }) => ({
+        [
+          ...world.derive(nodeLinks, node),
+          ...world.derive(serviceLinks, node),
+          ...world.derive(gatewayLinks, node),
+        ].map(({ devices }) => ({
           device: devices.port,
           isDoubted: false,
         })),

@@ -5,6 +5,7 @@ import { observe } from '../../../src/preview/simulation.ts';
 import { heldBackBy } from '../../../src/topology/addressing/subnet-selection.ts';
 import type { Api } from '../cluster/api.ts';
 import { clusterObjects } from '../cluster/cluster-objects.ts';
+import { openedSubnets } from './opened-subnets.ts';
 import type { Finding } from './preflight.ts';
 
 /** One warning for each Subnet that is refused or ending and holds pods back. */
@@ -17,11 +18,16 @@ export function heldNamespaces(objects: readonly ManifestObject[]): readonly Fin
   });
 }
 
-/** The same for a cluster. It reads the kinds that decide whether a Subnet is accepted. */
+const subnetWarnings = (objects: readonly ManifestObject[]): readonly Finding[] => [
+  ...heldNamespaces(objects),
+  ...openedSubnets(objects),
+];
+
+/** The warnings about the Subnets of a cluster. It reads the kinds that decide whether a Subnet is accepted. */
 export const heldNamespaceFindings = async (api: Api): Promise<readonly Finding[]> =>
   (await clusterObjects(api, ['Subnet'])).length === 0
     ? []
-    : heldNamespaces(
+    : subnetWarnings(
         await clusterObjects(api, [
           'NetworkConfig',
           'Namespace',

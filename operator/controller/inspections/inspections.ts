@@ -9,7 +9,7 @@ import {
   kinds,
   systemNamespace,
 } from '../../../src/api/index.ts';
-import { answerOf, type PacketAnswer } from '../../../src/explain/trace/answer.ts';
+import { answerOf, type PacketAnswer, packetAnswer } from '../../../src/explain/trace/answer.ts';
 import { doorAnswer } from '../../../src/explain/trace/door-answer.ts';
 import { doorQuestion } from '../../../src/explain/trace/doors.ts';
 import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
@@ -93,7 +93,9 @@ export class Inspections {
     if ('reason' in question) return question;
     try {
       const trace = (packet: Packet) => this.#trace(namespace, packet);
-      return await ('passages' in question ? doorAnswer(world, namespace, question, trace) : trace(question));
+      return await ('passages' in question
+        ? doorAnswer(world, namespace, question, trace)
+        : packetAnswer(world, namespace, question, trace));
     } catch (error) {
       if (!(error instanceof OvnTraceError)) throw error;
       return { reason: 'Unsupported', message: error.message };

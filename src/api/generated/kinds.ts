@@ -373,19 +373,19 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
 
 /** The names of all fields of each kind's spec, with blanks between them. */
 export const specFields: { readonly [K in KindName]: string } = {
-  Vpc: 'action blackhole cidrs clusterServices destination destinations endPort forwarding interface multicast name namespace nextHops nodeAttachment policyRoutes port ports priority protocol servicesForNodes source sources staticRoutes',
+  Vpc: 'action allowedPrivateCidrs blackhole cidrs clusterServices connectionsPerNode destination destinations endPort exposedServices forwarding interface key matchExpressions matchLabels multicast name namespace namespaceSelector nextHops nodeAttachment operator policyRoutes port ports priority protocol servicesForNodes sharedServices source sources staticRoutes values',
   VpcPeering: 'cidrs cluster peer peerCidrs vpc',
   RemoteCluster:
     'clearTraffic key matchExpressions matchLabels mtu nodeSelector operator placement preferredNodes replicas secret server values',
   Subnet:
     'addressesPerNamespace allowFrom allowedNamespaces burst cidr cidrs default dhcp dnsServers egress evpn excludes from gateways ingress isolation key leaseSeconds limits marking matchExpressions matchLabels maxIntervalSeconds minIntervalSeconds mode mtu name namespaceSelector ntpServers operator physical podSelector pools priority providerNetwork qos ranges rate retain routerAddresses routerAdvertisements searchDomains selector snat snatAddresses snatExceptions subnet type values virtualIPs vlan vni vpc',
   VpcClass:
-    'addressesPerNamespace allowFrom burst cidr claims clusterServices dhcp dnsServers egress external failback gateway ingress interfaces ipv4Addresses key leaseSeconds limits marking matchExpressions matchLabels mode mtu name namespace nodeSelector ntpServers operator ownRanges peerings placement preferredNodes prefixLength qos ranges rate replicas retain searchDomains sharedVpc subnet subnets values vpc',
+    'addressesPerNamespace allowFrom allowedPrivateCidrs burst cidr claims clusterServices connectionsPerNode dhcp dnsServers egress exposedServices external failback gateway grants ingress interfaces ipv4Addresses key leaseSeconds limits marking matchExpressions matchLabels mode mtu name namespace namespaceSelector nodeAddress nodeEgress nodeSelector ntpServers operator ownRanges peerings placement preferredNodes prefixLength qos ranges rate replicas retain searchDomains sharedServices sharedVpc subnet subnets values vpc',
   VpcClaim:
-    'addresses allocated allowFrom cidrs destination egress gateways key matchExpressions matchLabels name namespace nextHops operator peers podSelector prefixLength priority routes subnets uid values',
+    'addresses allocated allowFrom cidrs destination egress exposedServices gateways key matchExpressions matchLabels name namespace nextHops operator peers podSelector prefixLength priority routes sharedServices subnets uid values',
   IP: 'addresses attachment burst destination device egress floating ingress interface interfaces key kind mac matchExpressions matchLabels name nextHop node operator podSelector qos rate reclaimPolicy resource routes subnet target uid values vhostUser virtual volume',
   Gateway:
-    'addresses bfd burst egress external failback floatingAddresses ingress key matchExpressions matchLabels nextHops nodeSelector operator placement preferredNodes priority qos rate replicas subnet values vpc',
+    'addresses bfd burst egress external failback floatingAddresses ingress key matchExpressions matchLabels nextHops nodeAddress nodeSelector operator placement preferredNodes priority qos rate replicas subnet values vpc',
   Egress:
     'destinations gateways key matchExpressions matchLabels namespaceSelector operator podSelector priority snat snatAddresses values',
   NetworkAttachment:

@@ -221,15 +221,70 @@ const tree18: RuleTree = {
   items: tree17,
 };
 const tree19: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')",
+      message: 'is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web',
+    },
+  ],
+};
+const tree20: RuleTree = {
+  rules: [
+    {
+      rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))",
+      message: 'has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
+    },
+  ],
+  nullHint: true,
+  values: tree19,
+};
+const tree21: RuleTree = {
+  rules: [
+    {
+      rule: "self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')",
+      message: 'is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
+    },
+  ],
+};
+const tree22: RuleTree = { items: tree19 };
+const tree23: RuleTree = {
+  rules: [
+    {
+      rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)",
+      message: 'has no values, which In and NotIn need: add values, or write Exists or DoesNotExist',
+    },
+    {
+      rule: "self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0",
+      message: 'has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn',
+    },
+  ],
+  fields: { key: tree21, values: tree22 },
+};
+const tree24: RuleTree = { items: tree23 };
+const tree25: RuleTree = { fields: { matchLabels: tree20, matchExpressions: tree24 } };
+const tree26: RuleTree = { fields: { namespace: tree16, name: tree16, namespaceSelector: tree25 } };
+const tree27: RuleTree = {
+  rules: [
+    {
+      rule: 'self.all(a, self.exists_one(b, b.namespace == a.namespace && b.name == a.name))',
+      message: 'holds two entries with the same namespace and name: give each its own',
+    },
+  ],
+  items: tree26,
+};
+const tree28: RuleTree = {
   fields: {
     nodeAttachment: tree4,
     staticRoutes: tree10,
     policyRoutes: tree15,
     clusterServices: tree18,
     servicesForNodes: tree18,
+    exposedServices: tree18,
+    sharedServices: tree27,
+    allowedPrivateCidrs: tree11,
   },
 };
-const tree20: RuleTree = {
+const tree29: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -240,7 +295,7 @@ const tree20: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create a new VpcPeering" }],
 };
-const tree21: RuleTree = {
+const tree30: RuleTree = {
   rules: [
     {
       rule: 'has(self.cluster) || self.vpc != self.peer',
@@ -264,9 +319,9 @@ const tree21: RuleTree = {
       message: "can't be added or removed: create a new VpcPeering",
     },
   ],
-  fields: { vpc: tree20, peer: tree20, cluster: tree20, cidrs: tree11, peerCidrs: tree11 },
+  fields: { vpc: tree29, peer: tree29, cluster: tree29, cidrs: tree11, peerCidrs: tree11 },
 };
-const tree22: RuleTree = {
+const tree31: RuleTree = {
   rules: [
     {
       rule: "self.matches('^https://[^/?#@ ]+(/[^?# ]*)?$')",
@@ -275,7 +330,7 @@ const tree22: RuleTree = {
     },
   ],
 };
-const tree23: RuleTree = {
+const tree32: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -285,58 +340,17 @@ const tree23: RuleTree = {
     },
   ],
 };
-const tree24: RuleTree = {
-  rules: [
-    {
-      rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')",
-      message: 'is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web',
-    },
-  ],
-};
-const tree25: RuleTree = {
-  rules: [
-    {
-      rule: "self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))",
-      message: 'has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
-    },
-  ],
-  nullHint: true,
-  values: tree24,
-};
-const tree26: RuleTree = {
-  rules: [
-    {
-      rule: "self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')",
-      message: 'is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name',
-    },
-  ],
-};
-const tree27: RuleTree = { items: tree24 };
-const tree28: RuleTree = {
-  rules: [
-    {
-      rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)",
-      message: 'has no values, which In and NotIn need: add values, or write Exists or DoesNotExist',
-    },
-    {
-      rule: "self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0",
-      message: 'has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn',
-    },
-  ],
-  fields: { key: tree26, values: tree27 },
-};
-const tree29: RuleTree = { items: tree28 };
-const tree30: RuleTree = { nullHint: true, fields: { matchLabels: tree25, matchExpressions: tree29 } };
-const tree31: RuleTree = {
-  rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
-  items: tree23,
-};
-const tree32: RuleTree = { fields: { nodeSelector: tree30, preferredNodes: tree31 } };
-const tree33: RuleTree = { fields: { server: tree22, secret: tree23, placement: tree32 } };
+const tree33: RuleTree = { nullHint: true, fields: { matchLabels: tree20, matchExpressions: tree24 } };
 const tree34: RuleTree = {
+  rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
+  items: tree32,
+};
+const tree35: RuleTree = { fields: { nodeSelector: tree33, preferredNodes: tree34 } };
+const tree36: RuleTree = { fields: { server: tree31, secret: tree32, placement: tree35 } };
+const tree37: RuleTree = {
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Subnet of the other type" }],
 };
-const tree35: RuleTree = {
+const tree38: RuleTree = {
   rules: [
     {
       rule: 'isIP(self)',
@@ -356,17 +370,17 @@ const tree35: RuleTree = {
     },
   ],
 };
-const tree36: RuleTree = {
+const tree39: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree35,
+  items: tree38,
 };
-const tree37: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree36 } };
-const tree38: RuleTree = {
+const tree40: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree39 } };
+const tree41: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()',
@@ -376,7 +390,7 @@ const tree38: RuleTree = {
   ],
   items: tree1,
 };
-const tree39: RuleTree = {
+const tree42: RuleTree = {
   rules: [
     {
       rule: "self.all(g, !g.matches('^[a-z][a-z0-9-]*$'))",
@@ -387,9 +401,9 @@ const tree39: RuleTree = {
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 gateway',
     },
   ],
-  items: tree35,
+  items: tree38,
 };
-const tree40: RuleTree = {
+const tree43: RuleTree = {
   rules: [
     {
       rule: "self.split('-').size() <= 2 && self.split('-').all(a, isIP(a))",
@@ -417,26 +431,26 @@ const tree40: RuleTree = {
     },
   ],
 };
-const tree41: RuleTree = { items: tree40 };
-const tree42: RuleTree = {
+const tree44: RuleTree = { items: tree43 };
+const tree45: RuleTree = {
   rules: [
     {
       rule: 'has(self.namespaceSelector) || has(self.podSelector)',
       message: 'selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes',
     },
   ],
-  fields: { name: tree5, ranges: tree41, namespaceSelector: tree30, podSelector: tree30 },
+  fields: { name: tree5, ranges: tree44, namespaceSelector: tree33, podSelector: tree33 },
 };
-const tree43: RuleTree = {
+const tree46: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'contains two pools with the same name: give each pool its own name',
     },
   ],
-  items: tree42,
+  items: tree45,
 };
-const tree44: RuleTree = {
+const tree47: RuleTree = {
   rules: [
     {
       rule: "self.from != 'Selector' || has(self.selector)",
@@ -447,12 +461,11 @@ const tree44: RuleTree = {
       message: 'selector needs from: Selector: write from: Selector, or remove selector',
     },
   ],
-  fields: { selector: tree30 },
+  fields: { selector: tree33 },
 };
-const tree45: RuleTree = { fields: { matchLabels: tree25, matchExpressions: tree29 } };
-const tree46: RuleTree = { nullHint: true, fields: { namespaceSelector: tree45 } };
-const tree47: RuleTree = { nullHint: true };
-const tree48: RuleTree = {
+const tree48: RuleTree = { nullHint: true, fields: { namespaceSelector: tree25 } };
+const tree49: RuleTree = { nullHint: true };
+const tree50: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')",
@@ -463,19 +476,19 @@ const tree48: RuleTree = {
     },
   ],
 };
-const tree49: RuleTree = { nullHint: true, fields: { rate: tree48, burst: tree48 } };
-const tree50: RuleTree = { fields: { ingress: tree49, egress: tree49 } };
-const tree51: RuleTree = { items: tree16 };
-const tree52: RuleTree = {
+const tree51: RuleTree = { nullHint: true, fields: { rate: tree50, burst: tree50 } };
+const tree52: RuleTree = { fields: { ingress: tree51, egress: tree51 } };
+const tree53: RuleTree = { items: tree16 };
+const tree54: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree35,
+  items: tree38,
 };
-const tree53: RuleTree = {
+const tree55: RuleTree = {
   rules: [
     {
       rule: "self.mode != 'Centralized' || has(self.gateways)",
@@ -495,9 +508,9 @@ const tree53: RuleTree = {
         'snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions',
     },
   ],
-  fields: { gateways: tree51, snatAddresses: tree52, snatExceptions: tree11 },
+  fields: { gateways: tree53, snatAddresses: tree54, snatExceptions: tree11 },
 };
-const tree54: RuleTree = {
+const tree56: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != has(self.cidr)',
@@ -506,17 +519,17 @@ const tree54: RuleTree = {
   ],
   fields: { subnet: tree16, cidr: tree6 },
 };
-const tree55: RuleTree = { items: tree54 };
-const tree56: RuleTree = {
+const tree57: RuleTree = { items: tree56 };
+const tree58: RuleTree = {
   rules: [
     {
       rule: "self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0",
       message: 'allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom',
     },
   ],
-  fields: { allowFrom: tree55 },
+  fields: { allowFrom: tree57 },
 };
-const tree57: RuleTree = {
+const tree59: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -527,9 +540,9 @@ const tree57: RuleTree = {
     },
   ],
 };
-const tree58: RuleTree = { items: tree57 };
-const tree59: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree58, ntpServers: tree8 } };
-const tree60: RuleTree = {
+const tree60: RuleTree = { items: tree59 };
+const tree61: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree60, ntpServers: tree8 } };
+const tree62: RuleTree = {
   rules: [
     {
       rule: '!has(self.minIntervalSeconds) || (has(self.maxIntervalSeconds) ? self.minIntervalSeconds * 4 <= self.maxIntervalSeconds * 3 : self.minIntervalSeconds <= 450)',
@@ -538,7 +551,7 @@ const tree60: RuleTree = {
     },
   ],
 };
-const tree61: RuleTree = {
+const tree63: RuleTree = {
   rules: [
     {
       rule: "self.cidrs.size() > 0 || self.type == 'Unmanaged'",
@@ -648,27 +661,27 @@ const tree61: RuleTree = {
     },
   ],
   fields: {
-    type: tree34,
+    type: tree37,
     vpc: tree16,
-    physical: tree37,
-    cidrs: tree38,
-    gateways: tree39,
-    excludes: tree41,
-    pools: tree43,
-    namespaceSelector: tree30,
-    podSelector: tree30,
-    allowedNamespaces: tree44,
-    virtualIPs: tree46,
-    limits: tree47,
-    qos: tree50,
-    egress: tree53,
-    isolation: tree56,
-    dhcp: tree59,
-    evpn: tree47,
-    routerAdvertisements: tree60,
+    physical: tree40,
+    cidrs: tree41,
+    gateways: tree42,
+    excludes: tree44,
+    pools: tree46,
+    namespaceSelector: tree33,
+    podSelector: tree33,
+    allowedNamespaces: tree47,
+    virtualIPs: tree48,
+    limits: tree49,
+    qos: tree52,
+    egress: tree55,
+    isolation: tree58,
+    dhcp: tree61,
+    evpn: tree49,
+    routerAdvertisements: tree62,
   },
 };
-const tree62: RuleTree = {
+const tree64: RuleTree = {
   rules: [
     {
       rule: "!isCIDR(self.cidr) || (self.prefixLength >= cidr(self.cidr).prefixLength() && (self.cidr.contains(':') || self.prefixLength <= 29))",
@@ -678,21 +691,41 @@ const tree62: RuleTree = {
   ],
   fields: { cidr: tree1 },
 };
-const tree63: RuleTree = {
+const tree65: RuleTree = {
   rules: [
     {
       rule: "self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))",
       message: 'has two sizes for one family: write the same prefixLength in both',
     },
   ],
-  items: tree62,
+  items: tree64,
 };
-const tree64: RuleTree = { nullHint: true, fields: { clusterServices: tree18 } };
-const tree65: RuleTree = { nullHint: true, fields: { qos: tree50, dhcp: tree59, limits: tree47 } };
-const tree66: RuleTree = { fields: { subnet: tree16 } };
-const tree67: RuleTree = { nullHint: true, fields: { ingress: tree49, egress: tree49 } };
-const tree68: RuleTree = { nullHint: true, fields: { external: tree66, placement: tree32, qos: tree67 } };
-const tree69: RuleTree = {
+const tree66: RuleTree = { nullHint: true, fields: { clusterServices: tree18, allowedPrivateCidrs: tree11 } };
+const tree67: RuleTree = { nullHint: true, fields: { qos: tree52, dhcp: tree61, limits: tree49 } };
+const tree68: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)',
+      message:
+        'write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)',
+    },
+  ],
+  fields: { subnet: tree16 },
+};
+const tree69: RuleTree = { nullHint: true, fields: { ingress: tree51, egress: tree51 } };
+const tree70: RuleTree = {
+  rules: [
+    {
+      rule: '!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)',
+      fieldPath: '.qos',
+      message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet",
+    },
+  ],
+  nullHint: true,
+  fields: { external: tree68, placement: tree35, qos: tree69 },
+};
+const tree71: RuleTree = { nullHint: true, fields: { sharedServices: tree48 } };
+const tree72: RuleTree = {
   rules: [
     {
       rule: '!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))',
@@ -703,6 +736,11 @@ const tree69: RuleTree = {
       rule: '!has(self.allowFrom) || has(self.sharedVpc)',
       fieldPath: '.allowFrom',
       message: 'is only for a shared Vpc: write sharedVpc, or remove it',
+    },
+    {
+      rule: '!has(self.sharedVpc) || !has(self.grants)',
+      fieldPath: '.grants',
+      message: "can't be used with sharedVpc, because the settings of that Vpc apply: remove one of the two",
     },
   ],
   changes: [
@@ -718,16 +756,17 @@ const tree69: RuleTree = {
     },
   ],
   fields: {
-    ranges: tree63,
+    ranges: tree65,
     ownRanges: tree11,
-    vpc: tree64,
-    subnet: tree65,
-    gateway: tree68,
+    vpc: tree66,
+    subnet: tree67,
+    gateway: tree70,
     sharedVpc: tree16,
-    allowFrom: tree55,
+    allowFrom: tree57,
+    grants: tree71,
   },
 };
-const tree70: RuleTree = {
+const tree73: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -741,8 +780,8 @@ const tree70: RuleTree = {
     },
   ],
 };
-const tree71: RuleTree = { items: tree5 };
-const tree72: RuleTree = {
+const tree74: RuleTree = { items: tree5 };
+const tree75: RuleTree = {
   rules: [
     {
       rule: '!has(self.cidrs) || !has(self.prefixLength)',
@@ -750,18 +789,18 @@ const tree72: RuleTree = {
       message: "can't be used with cidrs: remove one of the two",
     },
   ],
-  fields: { name: tree70, podSelector: tree30, cidrs: tree38, allowFrom: tree71 },
+  fields: { name: tree73, podSelector: tree33, cidrs: tree41, allowFrom: tree74 },
 };
-const tree73: RuleTree = {
+const tree76: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree72,
+  items: tree75,
 };
-const tree74: RuleTree = {
+const tree77: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())',
@@ -771,7 +810,7 @@ const tree74: RuleTree = {
   ],
   fields: { name: tree5, destination: tree6, nextHops: tree8 },
 };
-const tree75: RuleTree = {
+const tree78: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
@@ -782,14 +821,23 @@ const tree75: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree74,
+  items: tree77,
 };
-const tree76: RuleTree = { items: tree35 };
-const tree77: RuleTree = { fields: { name: tree5, cidrs: tree38, gateways: tree76 } };
-const tree78: RuleTree = { items: tree77 };
-const tree79: RuleTree = { nullHint: true, fields: { subnets: tree78, addresses: tree76, peers: tree18 } };
-const tree80: RuleTree = { fields: { subnets: tree73, routes: tree75, peers: tree18, allocated: tree79 } };
-const tree81: RuleTree = {
+const tree79: RuleTree = { items: tree38 };
+const tree80: RuleTree = { fields: { name: tree5, cidrs: tree41, gateways: tree79 } };
+const tree81: RuleTree = { items: tree80 };
+const tree82: RuleTree = { nullHint: true, fields: { subnets: tree81, addresses: tree79, peers: tree18 } };
+const tree83: RuleTree = {
+  fields: {
+    subnets: tree76,
+    routes: tree78,
+    peers: tree18,
+    allocated: tree82,
+    exposedServices: tree53,
+    sharedServices: tree53,
+  },
+};
+const tree84: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -805,7 +853,7 @@ const tree81: RuleTree = {
     },
   ],
 };
-const tree82: RuleTree = {
+const tree85: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -815,8 +863,8 @@ const tree82: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another IP for the other interface" }],
 };
-const tree83: RuleTree = { nullHint: true, fields: { podSelector: tree45 } };
-const tree84: RuleTree = {
+const tree86: RuleTree = { nullHint: true, fields: { podSelector: tree25 } };
+const tree87: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
@@ -824,9 +872,9 @@ const tree84: RuleTree = {
         'holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more',
     },
   ],
-  items: tree35,
+  items: tree38,
 };
-const tree85: RuleTree = {
+const tree88: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')",
@@ -842,8 +890,8 @@ const tree85: RuleTree = {
     },
   ],
 };
-const tree86: RuleTree = { nullHint: true, fields: { name: tree23 } };
-const tree87: RuleTree = {
+const tree89: RuleTree = { nullHint: true, fields: { name: tree32 } };
+const tree90: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHop) || !isIP(self.nextHop) || !isCIDR(self.destination) || ip(self.nextHop).family() == cidr(self.destination).ip().family()',
@@ -852,18 +900,18 @@ const tree87: RuleTree = {
         'is of another family than destination: write an IPv4 next hop for an IPv4 destination, or an IPv6 next hop for an IPv6 destination',
     },
   ],
-  fields: { destination: tree6, nextHop: tree35 },
+  fields: { destination: tree6, nextHop: tree38 },
 };
-const tree88: RuleTree = {
+const tree91: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
       message: 'has a destination twice: write each destination once',
     },
   ],
-  items: tree87,
+  items: tree90,
 };
-const tree89: RuleTree = {
+const tree92: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')",
@@ -872,8 +920,8 @@ const tree89: RuleTree = {
     },
   ],
 };
-const tree90: RuleTree = { nullHint: true, fields: { volume: tree5 } };
-const tree91: RuleTree = {
+const tree93: RuleTree = { nullHint: true, fields: { volume: tree5 } };
+const tree94: RuleTree = {
   rules: [
     {
       rule: 'has(self.resource) != has(self.vhostUser)',
@@ -881,10 +929,10 @@ const tree91: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { resource: tree89, vhostUser: tree90 },
+  fields: { resource: tree92, vhostUser: tree93 },
 };
-const tree92: RuleTree = { nullHint: true, fields: { routes: tree88, device: tree91 } };
-const tree93: RuleTree = {
+const tree95: RuleTree = { nullHint: true, fields: { routes: tree91, device: tree94 } };
+const tree96: RuleTree = {
   rules: [
     {
       rule: '!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))',
@@ -945,18 +993,18 @@ const tree93: RuleTree = {
     },
   ],
   fields: {
-    subnet: tree81,
-    interface: tree82,
-    virtual: tree83,
-    addresses: tree84,
-    mac: tree85,
-    target: tree86,
-    node: tree23,
-    attachment: tree92,
-    qos: tree67,
+    subnet: tree84,
+    interface: tree85,
+    virtual: tree86,
+    addresses: tree87,
+    mac: tree88,
+    target: tree89,
+    node: tree32,
+    attachment: tree95,
+    qos: tree69,
   },
 };
-const tree94: RuleTree = {
+const tree97: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -967,7 +1015,7 @@ const tree94: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway in the other Vpc" }],
 };
-const tree95: RuleTree = {
+const tree98: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -978,12 +1026,34 @@ const tree95: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway on the other Subnet" }],
 };
-const tree96: RuleTree = {
+const tree99: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds an address twice: write each once' }],
-  items: tree35,
+  items: tree38,
 };
-const tree97: RuleTree = { fields: { subnet: tree95, addresses: tree96, nextHops: tree8 } };
-const tree98: RuleTree = {
+const tree100: RuleTree = {
+  rules: [
+    {
+      rule: 'has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)',
+      message:
+        'write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)',
+    },
+    {
+      rule: "!(has(self.nodeAddress) && self.nodeAddress) || !(has(self.addresses) || has(self.nextHops) || self.bfd == 'Enabled')",
+      fieldPath: '.nodeAddress',
+      message:
+        "can't be used with addresses, nextHops or bfd, because the node's own address and routes apply: remove them",
+    },
+  ],
+  changes: [
+    {
+      rule: '(has(self.nodeAddress) && self.nodeAddress) == (has(oldSelf.nodeAddress) && oldSelf.nodeAddress)',
+      fieldPath: '.nodeAddress',
+      message: "can't be changed: create another Gateway",
+    },
+  ],
+  fields: { subnet: tree98, addresses: tree99, nextHops: tree8 },
+};
+const tree101: RuleTree = {
   rules: [
     {
       rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'",
@@ -996,10 +1066,15 @@ const tree98: RuleTree = {
       fieldPath: '.qos',
       message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two",
     },
+    {
+      rule: '!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)',
+      fieldPath: '.qos',
+      message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet",
+    },
   ],
-  fields: { vpc: tree94, external: tree97, placement: tree32, qos: tree67 },
+  fields: { vpc: tree97, external: tree100, placement: tree35, qos: tree69 },
 };
-const tree99: RuleTree = {
+const tree102: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
@@ -1008,14 +1083,14 @@ const tree99: RuleTree = {
     },
   ],
   fields: {
-    namespaceSelector: tree45,
-    podSelector: tree30,
+    namespaceSelector: tree25,
+    podSelector: tree33,
     destinations: tree11,
-    gateways: tree51,
-    snatAddresses: tree52,
+    gateways: tree53,
+    snatAddresses: tree54,
   },
 };
-const tree100: RuleTree = {
+const tree103: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1031,7 +1106,7 @@ const tree100: RuleTree = {
     },
   ],
 };
-const tree101: RuleTree = {
+const tree104: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -1062,17 +1137,17 @@ const tree101: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree45, interface: tree100, subnet: tree16, routes: tree88, services: tree51, device: tree91 },
+  fields: { podSelector: tree25, interface: tree103, subnet: tree16, routes: tree91, services: tree53, device: tree94 },
 };
-const tree102: RuleTree = {
+const tree105: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
   ],
   nullHint: true,
-  fields: { rate: tree48, burst: tree48 },
+  fields: { rate: tree50, burst: tree50 },
 };
-const tree103: RuleTree = {
+const tree106: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -1093,27 +1168,27 @@ const tree103: RuleTree = {
       message: 'dscp belongs to direction: Egress only: only what a pod sends is marked',
     },
   ],
-  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree48, burst: tree48 },
+  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree50, burst: tree50 },
 };
-const tree104: RuleTree = {
+const tree107: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree103,
+  items: tree106,
 };
-const tree105: RuleTree = {
+const tree108: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree45, ingress: tree49, egress: tree102, rules: tree104 },
+  fields: { podSelector: tree25, ingress: tree51, egress: tree105, rules: tree107 },
 };
-const tree106: RuleTree = {
+const tree109: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1122,8 +1197,8 @@ const tree106: RuleTree = {
     },
   ],
 };
-const tree107: RuleTree = { items: tree106 };
-const tree108: RuleTree = {
+const tree110: RuleTree = { items: tree109 };
+const tree111: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -1135,8 +1210,8 @@ const tree108: RuleTree = {
   ],
   fields: { group: tree16, namespace: tree16, cidr: tree6 },
 };
-const tree109: RuleTree = { items: tree108 };
-const tree110: RuleTree = {
+const tree112: RuleTree = { items: tree111 };
+const tree113: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -1153,18 +1228,18 @@ const tree110: RuleTree = {
     },
   ],
 };
-const tree111: RuleTree = { items: tree110 };
-const tree112: RuleTree = { fields: { name: tree5, peers: tree109, ports: tree111 } };
-const tree113: RuleTree = {
+const tree114: RuleTree = { items: tree113 };
+const tree115: RuleTree = { fields: { name: tree5, peers: tree112, ports: tree114 } };
+const tree116: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree112,
+  items: tree115,
 };
-const tree114: RuleTree = {
+const tree117: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -1176,9 +1251,9 @@ const tree114: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree30, interfaces: tree107, ipSelector: tree30, ingress: tree113, egress: tree113 },
+  fields: { podSelector: tree33, interfaces: tree110, ipSelector: tree33, ingress: tree116, egress: tree116 },
 };
-const tree115: RuleTree = {
+const tree118: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -1186,9 +1261,9 @@ const tree115: RuleTree = {
     },
   ],
 };
-const tree116: RuleTree = { nullHint: true, fields: { name: tree115 } };
-const tree117: RuleTree = { nullHint: true, fields: { remote: tree35 } };
-const tree118: RuleTree = {
+const tree119: RuleTree = { nullHint: true, fields: { name: tree118 } };
+const tree120: RuleTree = { nullHint: true, fields: { remote: tree38 } };
+const tree121: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -1196,10 +1271,10 @@ const tree118: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree116, pod: tree86, gre: tree117, erspan: tree117 },
+  fields: { nodeInterface: tree119, pod: tree89, gre: tree120, erspan: tree120 },
 };
-const tree119: RuleTree = { fields: { podSelector: tree45, sink: tree118 } };
-const tree120: RuleTree = {
+const tree122: RuleTree = { fields: { podSelector: tree25, sink: tree121 } };
+const tree123: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1226,13 +1301,13 @@ const tree120: RuleTree = {
   fields: {
     subnet: tree16,
     cidrs: tree11,
-    ranges: tree41,
-    serviceSelector: tree30,
-    namespaceSelector: tree30,
-    limits: tree47,
+    ranges: tree44,
+    serviceSelector: tree33,
+    namespaceSelector: tree33,
+    limits: tree49,
   },
 };
-const tree121: RuleTree = {
+const tree124: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1241,7 +1316,7 @@ const tree121: RuleTree = {
     },
   ],
 };
-const tree122: RuleTree = {
+const tree125: RuleTree = {
   rules: [
     {
       rule: 'has(self.interface) != (has(self.routed) && self.routed)',
@@ -1252,9 +1327,9 @@ const tree122: RuleTree = {
       message: 'is routed, so it has no NIC to share: remove shared',
     },
   ],
-  fields: { nodeSelector: tree30, interface: tree121 },
+  fields: { nodeSelector: tree33, interface: tree124 },
 };
-const tree123: RuleTree = {
+const tree126: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1272,9 +1347,9 @@ const tree123: RuleTree = {
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree122,
+  items: tree125,
 };
-const tree124: RuleTree = {
+const tree127: RuleTree = {
   rules: [
     {
       rule: '!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))',
@@ -1282,9 +1357,9 @@ const tree124: RuleTree = {
       message: 'needs routed uplinks: remove it, because routers reach a physical network by themselves',
     },
   ],
-  fields: { uplinks: tree123 },
+  fields: { uplinks: tree126 },
 };
-const tree125: RuleTree = {
+const tree128: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1292,7 +1367,7 @@ const tree125: RuleTree = {
     },
   ],
 };
-const tree126: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1314,18 +1389,18 @@ const tree126: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree121, asn: tree125 },
+  fields: { address: tree7, interface: tree124, asn: tree128 },
 };
-const tree127: RuleTree = {
+const tree130: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree126,
+  items: tree129,
 };
-const tree128: RuleTree = {
+const tree131: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1334,7 +1409,7 @@ const tree128: RuleTree = {
     },
   ],
 };
-const tree129: RuleTree = {
+const tree132: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1343,8 +1418,8 @@ const tree129: RuleTree = {
     },
   ],
 };
-const tree130: RuleTree = { items: tree129 };
-const tree131: RuleTree = {
+const tree133: RuleTree = { items: tree132 };
+const tree134: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
@@ -1356,31 +1431,31 @@ const tree131: RuleTree = {
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree130 },
+  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree133 },
 };
-const tree132: RuleTree = {
+const tree135: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree131,
+  items: tree134,
 };
-const tree133: RuleTree = {
+const tree136: RuleTree = {
   fields: {
-    nodeSelector: tree30,
-    localASN: tree125,
-    routers: tree127,
-    passwordKey: tree128,
-    announce: tree132,
+    nodeSelector: tree33,
+    localASN: tree128,
+    routers: tree130,
+    passwordKey: tree131,
+    announce: tree135,
     learnExactly: tree11,
     learn: tree11,
   },
 };
-const tree134: RuleTree = { fields: { address: tree35 } };
-const tree135: RuleTree = { items: tree134 };
-const tree136: RuleTree = {
+const tree137: RuleTree = { fields: { address: tree38 } };
+const tree138: RuleTree = { items: tree137 };
+const tree139: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1402,11 +1477,11 @@ const tree136: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree135, nodeSelector: tree30, vpcs: tree51 },
+  fields: { collectors: tree138, nodeSelector: tree33, vpcs: tree53 },
 };
-const tree137: RuleTree = { nullHint: true, fields: { address: tree35, externalAddress: tree35 } };
-const tree138: RuleTree = { fields: { name: tree16, interface: tree121 } };
-const tree139: RuleTree = {
+const tree140: RuleTree = { nullHint: true, fields: { address: tree38, externalAddress: tree38 } };
+const tree141: RuleTree = { fields: { name: tree16, interface: tree124 } };
+const tree142: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1417,10 +1492,10 @@ const tree139: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree138,
+  items: tree141,
 };
-const tree140: RuleTree = { nullHint: true, fields: { localASN: tree125 } };
-const tree141: RuleTree = {
+const tree143: RuleTree = { nullHint: true, fields: { localASN: tree128 } };
+const tree144: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
@@ -1428,7 +1503,7 @@ const tree141: RuleTree = {
     },
   ],
 };
-const tree142: RuleTree = {
+const tree145: RuleTree = {
   rules: [
     {
       rule: 'has(self.pciAddress) != has(self.interface)',
@@ -1440,10 +1515,10 @@ const tree142: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pciAddress: tree141, interface: tree121 },
+  fields: { pciAddress: tree144, interface: tree124 },
 };
-const tree143: RuleTree = { nullHint: true, fields: { nic: tree142 } };
-const tree144: RuleTree = {
+const tree146: RuleTree = { nullHint: true, fields: { nic: tree145 } };
+const tree147: RuleTree = {
   rules: [
     {
       rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
@@ -1458,10 +1533,10 @@ const tree144: RuleTree = {
       message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
     },
   ],
-  fields: { tunnel: tree137, providerNetworks: tree139, bgp: tree140, dpdk: tree143 },
+  fields: { tunnel: tree140, providerNetworks: tree142, bgp: tree143, dpdk: tree146 },
 };
-const tree145: RuleTree = { fields: { names: tree47, expired: tree47 } };
-const tree146: RuleTree = {
+const tree148: RuleTree = { fields: { names: tree49, expired: tree49 } };
+const tree149: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1474,9 +1549,9 @@ const tree146: RuleTree = {
       message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
     },
   ],
-  fields: { name: tree5, address: tree35, mac: tree85, cidrs: tree11 },
+  fields: { name: tree5, address: tree38, mac: tree88, cidrs: tree11 },
 };
-const tree147: RuleTree = {
+const tree150: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1487,9 +1562,9 @@ const tree147: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree146,
+  items: tree149,
 };
-const tree148: RuleTree = {
+const tree151: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1516,9 +1591,9 @@ const tree148: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree16, endpoints: tree147 },
+  fields: { subnet: tree16, endpoints: tree150 },
 };
-const tree149: RuleTree = {
+const tree152: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1535,10 +1610,10 @@ const tree149: RuleTree = {
     },
   ],
 };
-const tree150: RuleTree = { items: tree1 };
-const tree151: RuleTree = { fields: { service: tree17, clusterDomain: tree57 } };
-const tree152: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree30 } };
-const tree153: RuleTree = {
+const tree153: RuleTree = { items: tree1 };
+const tree154: RuleTree = { fields: { service: tree17, clusterDomain: tree59 } };
+const tree155: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree33 } };
+const tree156: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1553,9 +1628,9 @@ const tree153: RuleTree = {
     },
   ],
 };
-const tree154: RuleTree = { items: tree153 };
-const tree155: RuleTree = { nullHint: true, fields: { northbound: tree154, southbound: tree154, tlsSecret: tree23 } };
-const tree156: RuleTree = {
+const tree157: RuleTree = { items: tree156 };
+const tree158: RuleTree = { nullHint: true, fields: { northbound: tree157, southbound: tree157, tlsSecret: tree32 } };
+const tree159: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1586,19 +1661,19 @@ const tree156: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree148,
-    clusterName: tree149,
+    hybridOverlay: tree151,
+    clusterName: tree152,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree11,
-    serviceCidrs: tree150,
+    serviceCidrs: tree153,
     clusterServices: tree18,
-    dns: tree151,
-    mirroring: tree152,
-    database: tree155,
+    dns: tree154,
+    mirroring: tree155,
+    database: tree158,
   },
 };
-const tree157: RuleTree = {
+const tree160: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1607,9 +1682,9 @@ const tree157: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pod: tree23, namespace: tree16, from: tree35, to: tree35 },
+  fields: { pod: tree32, namespace: tree16, from: tree38, to: tree38 },
 };
-const tree158: RuleTree = {
+const tree161: RuleTree = {
   rules: [
     {
       rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
@@ -1617,10 +1692,10 @@ const tree158: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { namespace: tree16, pod: tree23, vpc: tree16 },
+  fields: { namespace: tree16, pod: tree32, vpc: tree16 },
 };
-const tree159: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree23 } };
-const tree160: RuleTree = {
+const tree162: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree32 } };
+const tree163: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1628,7 +1703,7 @@ const tree160: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree157, flows: tree158, object: tree159 },
+  fields: { packet: tree160, flows: tree161, object: tree162 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1649,7 +1724,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "can't be changed or removed once it is accepted, because nodes have addresses in it: create another Vpc",
       },
     ],
-    fields: { spec: tree19 },
+    fields: { spec: tree28 },
   },
   VpcPeering: {
     rules: [
@@ -1659,7 +1734,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: choose a short name of letters, digits and dashes, for example red-green',
       },
     ],
-    fields: { spec: tree21 },
+    fields: { spec: tree30 },
   },
   RemoteCluster: {
     rules: [
@@ -1669,7 +1744,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: write the clusterName of the other cluster, for example west',
       },
     ],
-    fields: { spec: tree33 },
+    fields: { spec: tree36 },
   },
   Subnet: {
     rules: [
@@ -1703,7 +1778,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: "can't be changed, because pods have them as their default routes: create another Subnet",
       },
     ],
-    fields: { spec: tree61 },
+    fields: { spec: tree63 },
   },
   VpcClass: {
     rules: [
@@ -1713,7 +1788,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters, so no label could name this class: choose a short name, for example standard',
       },
     ],
-    fields: { spec: tree69 },
+    fields: { spec: tree72 },
   },
   VpcClaim: {
     rules: [
@@ -1723,9 +1798,9 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main",
       },
     ],
-    fields: { spec: tree80 },
+    fields: { spec: tree83 },
   },
-  IP: { fields: { spec: tree93 } },
+  IP: { fields: { spec: tree96 } },
   Gateway: {
     rules: [
       {
@@ -1734,11 +1809,11 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this Gateway: choose a short name of letters, digits and dashes, for example edge',
       },
     ],
-    fields: { spec: tree98 },
+    fields: { spec: tree101 },
   },
-  Egress: { fields: { spec: tree99 } },
-  NetworkAttachment: { fields: { spec: tree101 } },
-  QoSPolicy: { fields: { spec: tree105 } },
+  Egress: { fields: { spec: tree102 } },
+  NetworkAttachment: { fields: { spec: tree104 } },
+  QoSPolicy: { fields: { spec: tree108 } },
   SecurityGroup: {
     rules: [
       {
@@ -1747,10 +1822,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree114 },
+    fields: { spec: tree117 },
   },
-  MirrorSession: { fields: { spec: tree119 } },
-  LoadBalancerIPPool: { fields: { spec: tree120 } },
+  MirrorSession: { fields: { spec: tree122 } },
+  LoadBalancerIPPool: { fields: { spec: tree123 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1759,12 +1834,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree124 },
+    fields: { spec: tree127 },
   },
-  BGPPeer: { fields: { spec: tree133 } },
-  FlowExport: { fields: { spec: tree136 } },
-  NodeNetwork: { fields: { spec: tree144 } },
-  NodeNames: { fields: { spec: tree145 } },
+  BGPPeer: { fields: { spec: tree136 } },
+  FlowExport: { fields: { spec: tree139 } },
+  NodeNetwork: { fields: { spec: tree147 } },
+  NodeNames: { fields: { spec: tree148 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1774,7 +1849,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree156 },
+    fields: { spec: tree159 },
   },
-  Inspection: { fields: { spec: tree160 } },
+  Inspection: { fields: { spec: tree163 } },
 };

@@ -29,6 +29,22 @@ export interface VpcSpec {
    * Which pods receive IP multicast: with Flooded, the default, all in the Subnet of the sender, with Joined those of the Vpc that joined the group.
    */
   readonly multicast?: 'Flooded' | 'Joined';
+  /**
+   * Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+   */
+  readonly exposedServices?: readonly ServiceName[];
+  /**
+   * Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+   */
+  readonly sharedServices?: readonly VpcSharedService[];
+  /**
+   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   */
+  readonly allowedPrivateCidrs?: readonly string[];
+  /**
+   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   */
+  readonly connectionsPerNode?: number;
 }
 
 /**
@@ -142,6 +158,58 @@ export interface ServiceName {
 }
 
 /**
+ * A Service and its clients.
+ */
+export interface VpcSharedService {
+  /**
+   * The namespace of the Service.
+   */
+  readonly namespace: string;
+  /**
+   * The name of the Service.
+   */
+  readonly name: string;
+  /**
+   * The namespaces whose pods in the default Vpc may connect.
+   */
+  readonly namespaceSelector: LabelSelector;
+}
+
+/**
+ * The namespaces whose pods in the default Vpc may connect.
+ */
+export interface LabelSelector {
+  /**
+   * Labels that an object must have with exactly these values.
+   */
+  readonly matchLabels?: {
+    readonly [k: string]: string;
+  };
+  /**
+   * Conditions that an object's labels must all meet.
+   */
+  readonly matchExpressions?: readonly LabelSelectorRequirement[];
+}
+
+/**
+ * One condition on one label.
+ */
+export interface LabelSelectorRequirement {
+  /**
+   * The label's key.
+   */
+  readonly key: string;
+  /**
+   * How the label's value relates to the values.
+   */
+  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
+  /**
+   * The values of In and NotIn; absent otherwise.
+   */
+  readonly values?: readonly string[];
+}
+
+/**
  * The observed state, written by the controller.
  */
 export interface VpcStatus {
@@ -199,6 +267,18 @@ export interface VpcStatus {
    * The ranges that the nodes' addresses in this Vpc come from.
    */
   readonly joinCidrs?: readonly string[];
+  /**
+   * The Services of spec.exposedServices that are in effect, each as namespace/name.
+   */
+  readonly exposedServices?: readonly string[];
+  /**
+   * The Services of spec.sharedServices that are in effect, each as namespace/name.
+   */
+  readonly sharedServices?: readonly string[];
+  /**
+   * The Gateways of this Vpc with external.nodeAddress, from which the agents learn which nodes must connect them.
+   */
+  readonly nodeGateways?: readonly VpcNodeGateway[];
 }
 
 /**
@@ -229,6 +309,24 @@ export interface Condition {
    * A sentence for people: what is wrong, because of which object, and what to do.
    */
   readonly message: string;
+}
+
+/**
+ * One Gateway.
+ */
+export interface VpcNodeGateway {
+  /**
+   * The name of the Gateway.
+   */
+  readonly name: string;
+  /**
+   * The permanent number in the names of its interfaces on a node.
+   */
+  readonly link: number;
+  /**
+   * The active node and the standby nodes, sorted by name.
+   */
+  readonly nodes: readonly string[];
 }
 
 /**
@@ -391,40 +489,6 @@ export interface RemoteClusterPlacement {
    * The preferred nodes, the most preferred first.
    */
   readonly preferredNodes?: readonly string[];
-}
-
-/**
- * Selects nodes by their labels; absent means all.
- */
-export interface LabelSelector {
-  /**
-   * Labels that an object must have with exactly these values.
-   */
-  readonly matchLabels?: {
-    readonly [k: string]: string;
-  };
-  /**
-   * Conditions that an object's labels must all meet.
-   */
-  readonly matchExpressions?: readonly LabelSelectorRequirement[];
-}
-
-/**
- * One condition on one label.
- */
-export interface LabelSelectorRequirement {
-  /**
-   * The label's key.
-   */
-  readonly key: string;
-  /**
-   * How the label's value relates to the values.
-   */
-  readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
-  /**
-   * The values of In and NotIn; absent otherwise.
-   */
-  readonly values?: readonly string[];
 }
 
 /**
@@ -1135,6 +1199,10 @@ export interface VpcClassSpec {
    * Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All.
    */
   readonly interfaces?: 'All' | 'Additional';
+  /**
+   * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+   */
+  readonly grants?: VpcClassGrants;
 }
 
 /**
@@ -1181,6 +1249,14 @@ export interface VpcClassVpc {
    * The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
+  /**
+   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   */
+  readonly allowedPrivateCidrs?: readonly string[];
+  /**
+   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   */
+  readonly connectionsPerNode?: number;
 }
 
 /**
@@ -1234,7 +1310,11 @@ export interface VpcClassExternal {
   /**
    * The External Subnet; a Gateway that exists stays on its own.
    */
-  readonly subnet: string;
+  readonly subnet?: string;
+  /**
+   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   */
+  readonly nodeAddress?: boolean;
 }
 
 /**
@@ -1288,6 +1368,34 @@ export interface OutsideRateLimit {
 }
 
 /**
+ * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+ */
+export interface VpcClassGrants {
+  /**
+   * Lets the Subnets of a claim use egress: Nodes.
+   */
+  readonly nodeEgress?: boolean;
+  /**
+   * Lets a claim expose Services of its namespace at their NodePorts.
+   */
+  readonly exposedServices?: boolean;
+  /**
+   * Lets a claim share Services of its namespace with these clients.
+   */
+  readonly sharedServices?: VpcClassSharedServices;
+}
+
+/**
+ * Lets a claim share Services of its namespace with these clients.
+ */
+export interface VpcClassSharedServices {
+  /**
+   * The namespaces whose pods in the default Vpc may connect.
+   */
+  readonly namespaceSelector: LabelSelector;
+}
+
+/**
  * The observed state, written by the controller.
  */
 export interface VpcClassStatus {
@@ -1329,6 +1437,14 @@ export interface VpcClaimSpec {
    * The controller's choices, kept here so that a backup has them; what a user writes is a request.
    */
   readonly allocated?: VpcClaimAllocated;
+  /**
+   * Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+   */
+  readonly exposedServices?: readonly string[];
+  /**
+   * Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+   */
+  readonly sharedServices?: readonly string[];
 }
 
 /**
@@ -1356,9 +1472,9 @@ export interface VpcClaimSubnet {
    */
   readonly cidrs?: readonly string[];
   /**
-   * Gateway: pods leave through the claim's Gateway; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
+   * Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
    */
-  readonly egress?: 'Gateway' | 'None';
+  readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
    * The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
    */
@@ -1551,6 +1667,14 @@ export interface VpcClaimGrant {
    * The VpcClaims to connect with; a peering is in force while both name each other.
    */
   readonly peers?: readonly VpcClaimPeer[];
+  /**
+   * Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+   */
+  readonly exposedServices?: readonly string[];
+  /**
+   * Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+   */
+  readonly sharedServices?: readonly string[];
 }
 
 /**
@@ -1840,7 +1964,7 @@ export interface GatewayExternal {
   /**
    * The Subnet of type External that its addresses are of.
    */
-  readonly subnet: string;
+  readonly subnet?: string;
   /**
    * The addresses, of each family the first is the router's and the one that Subnets leave with by default; a family of the External Subnet that is not given is allocated.
    */
@@ -1853,6 +1977,10 @@ export interface GatewayExternal {
    * Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway. Default: "Disabled".
    */
   readonly bfd: 'Enabled' | 'Disabled';
+  /**
+   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   */
+  readonly nodeAddress?: boolean;
 }
 
 /**
@@ -1874,7 +2002,7 @@ export interface GatewayStatus {
     readonly [k: string]: string;
   };
   /**
-   * Its addresses, the router's first.
+   * Its addresses, the router's first; with external.nodeAddress, the InternalIPs of the active node.
    */
   readonly addresses?: readonly string[];
   /**
@@ -4286,7 +4414,7 @@ export type VpcClaim = Resource<'VpcClaim', VpcClaimSpec, VpcClaimStatus>;
 /** The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc. */
 export type IP = Resource<'IP', IPSpec, IPStatus>;
 
-/** Connects a Vpc to an External Subnet through one active node, with others on standby. */
+/** Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby. */
 export type Gateway = Resource<'Gateway', GatewaySpec, GatewayStatus>;
 
 /** Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets. */

@@ -116,6 +116,63 @@ const schema11 = {
           },
         },
         multicast: { type: 'string', enum: ['Flooded', 'Joined'] },
+        exposedServices: {
+          type: 'array',
+          maxItems: 64,
+          items: {
+            type: 'object',
+            properties: { namespace: { type: 'string', maxLength: 63 }, name: { type: 'string', maxLength: 63 } },
+            required: ['namespace', 'name'],
+            additionalProperties: false,
+          },
+        },
+        sharedServices: {
+          type: 'array',
+          maxItems: 16,
+          items: {
+            type: 'object',
+            properties: {
+              namespace: { type: 'string', maxLength: 63 },
+              name: { type: 'string', maxLength: 63 },
+              namespaceSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: {
+                    type: 'object',
+                    maxProperties: 32,
+                    additionalProperties: { type: 'string', maxLength: 63 },
+                  },
+                  matchExpressions: {
+                    type: 'array',
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string', maxLength: 317 },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                      },
+                      required: ['key', 'operator'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
+                required: [],
+                additionalProperties: false,
+              },
+            },
+            required: ['namespace', 'name', 'namespaceSelector'],
+            additionalProperties: false,
+          },
+        },
+        allowedPrivateCidrs: {
+          type: 'array',
+          minItems: 1,
+          maxItems: 64,
+          uniqueItems: true,
+          items: { type: 'string', maxLength: 64 },
+        },
+        connectionsPerNode: { type: 'integer', minimum: 1, maximum: 1048576 },
       },
       required: [],
       additionalProperties: false,
@@ -124,6 +181,7 @@ const schema11 = {
   },
   additionalProperties: false,
 };
+const func2 = Object.prototype.hasOwnProperty;
 
 function validate10(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Vpc" */
@@ -218,16 +276,7 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
       const data3 = data.spec;
       if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
         for (const key1 in data3) {
-          if (
-            !(
-              key1 === 'nodeAttachment' ||
-              key1 === 'staticRoutes' ||
-              key1 === 'policyRoutes' ||
-              key1 === 'clusterServices' ||
-              key1 === 'servicesForNodes' ||
-              key1 === 'multicast'
-            )
-          ) {
+          if (!func2.call(schema11.properties.spec.properties, key1)) {
             const err5 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -1970,8 +2019,978 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.exposedServices !== undefined) {
+          const data42 = data3.exposedServices;
+          if (Array.isArray(data42)) {
+            if (data42.length > 64) {
+              const err103 = {
+                instancePath: instancePath + '/spec/exposedServices',
+                schemaPath: '#/properties/spec/properties/exposedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 64 },
+                message: 'must NOT have more than 64 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err103];
+              } else {
+                vErrors.push(err103);
+              }
+              errors++;
+            }
+            const len10 = data42.length;
+            for (let i14 = 0; i14 < len10; i14++) {
+              const data43 = data42[i14];
+              if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+                if (data43.namespace === undefined) {
+                  const err104 = {
+                    instancePath: instancePath + '/spec/exposedServices/' + i14,
+                    schemaPath: '#/properties/spec/properties/exposedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err104];
+                  } else {
+                    vErrors.push(err104);
+                  }
+                  errors++;
+                }
+                if (data43.name === undefined) {
+                  const err105 = {
+                    instancePath: instancePath + '/spec/exposedServices/' + i14,
+                    schemaPath: '#/properties/spec/properties/exposedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err105];
+                  } else {
+                    vErrors.push(err105);
+                  }
+                  errors++;
+                }
+                for (const key8 in data43) {
+                  if (!(key8 === 'namespace' || key8 === 'name')) {
+                    const err106 = {
+                      instancePath: instancePath + '/spec/exposedServices/' + i14,
+                      schemaPath: '#/properties/spec/properties/exposedServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key8 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err106];
+                    } else {
+                      vErrors.push(err106);
+                    }
+                    errors++;
+                  }
+                }
+                if (data43.namespace !== undefined) {
+                  const data44 = data43.namespace;
+                  if (typeof data44 === 'string') {
+                    if (data44.length > 63) {
+                      const err107 = {
+                        instancePath: instancePath + '/spec/exposedServices/' + i14 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/exposedServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err107];
+                      } else {
+                        vErrors.push(err107);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err108 = {
+                      instancePath: instancePath + '/spec/exposedServices/' + i14 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/exposedServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err108];
+                    } else {
+                      vErrors.push(err108);
+                    }
+                    errors++;
+                  }
+                }
+                if (data43.name !== undefined) {
+                  const data45 = data43.name;
+                  if (typeof data45 === 'string') {
+                    if (data45.length > 63) {
+                      const err109 = {
+                        instancePath: instancePath + '/spec/exposedServices/' + i14 + '/name',
+                        schemaPath: '#/properties/spec/properties/exposedServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err109];
+                      } else {
+                        vErrors.push(err109);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err110 = {
+                      instancePath: instancePath + '/spec/exposedServices/' + i14 + '/name',
+                      schemaPath: '#/properties/spec/properties/exposedServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err110];
+                    } else {
+                      vErrors.push(err110);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err111 = {
+                  instancePath: instancePath + '/spec/exposedServices/' + i14,
+                  schemaPath: '#/properties/spec/properties/exposedServices/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err111];
+                } else {
+                  vErrors.push(err111);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err112 = {
+              instancePath: instancePath + '/spec/exposedServices',
+              schemaPath: '#/properties/spec/properties/exposedServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err112];
+            } else {
+              vErrors.push(err112);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServices !== undefined) {
+          const data46 = data3.sharedServices;
+          if (Array.isArray(data46)) {
+            if (data46.length > 16) {
+              const err113 = {
+                instancePath: instancePath + '/spec/sharedServices',
+                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err113];
+              } else {
+                vErrors.push(err113);
+              }
+              errors++;
+            }
+            const len11 = data46.length;
+            for (let i15 = 0; i15 < len11; i15++) {
+              const data47 = data46[i15];
+              if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
+                if (data47.namespace === undefined) {
+                  const err114 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i15,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err114];
+                  } else {
+                    vErrors.push(err114);
+                  }
+                  errors++;
+                }
+                if (data47.name === undefined) {
+                  const err115 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i15,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err115];
+                  } else {
+                    vErrors.push(err115);
+                  }
+                  errors++;
+                }
+                if (data47.namespaceSelector === undefined) {
+                  const err116 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i15,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err116];
+                  } else {
+                    vErrors.push(err116);
+                  }
+                  errors++;
+                }
+                for (const key9 in data47) {
+                  if (!(key9 === 'namespace' || key9 === 'name' || key9 === 'namespaceSelector')) {
+                    const err117 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i15,
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key9 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err117];
+                    } else {
+                      vErrors.push(err117);
+                    }
+                    errors++;
+                  }
+                }
+                if (data47.namespace !== undefined) {
+                  const data48 = data47.namespace;
+                  if (typeof data48 === 'string') {
+                    if (data48.length > 63) {
+                      const err118 = {
+                        instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err118];
+                      } else {
+                        vErrors.push(err118);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err119 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err119];
+                    } else {
+                      vErrors.push(err119);
+                    }
+                    errors++;
+                  }
+                }
+                if (data47.name !== undefined) {
+                  const data49 = data47.name;
+                  if (typeof data49 === 'string') {
+                    if (data49.length > 63) {
+                      const err120 = {
+                        instancePath: instancePath + '/spec/sharedServices/' + i15 + '/name',
+                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err120];
+                      } else {
+                        vErrors.push(err120);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err121 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i15 + '/name',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err121];
+                    } else {
+                      vErrors.push(err121);
+                    }
+                    errors++;
+                  }
+                }
+                if (data47.namespaceSelector !== undefined) {
+                  const data50 = data47.namespaceSelector;
+                  if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                    for (const key10 in data50) {
+                      if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
+                        const err122 = {
+                          instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key10 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err122];
+                        } else {
+                          vErrors.push(err122);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data50.matchLabels !== undefined) {
+                      const data51 = data50.matchLabels;
+                      if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+                        if (Object.keys(data51).length > 32) {
+                          const err123 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err123];
+                          } else {
+                            vErrors.push(err123);
+                          }
+                          errors++;
+                        }
+                        for (const key11 in data51) {
+                          const data52 = data51[key11];
+                          if (typeof data52 === 'string') {
+                            if (data52.length > 63) {
+                              const err124 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i15 +
+                                  '/namespaceSelector/matchLabels/' +
+                                  key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err124];
+                              } else {
+                                vErrors.push(err124);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err125 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServices/' +
+                                i15 +
+                                '/namespaceSelector/matchLabels/' +
+                                key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err125];
+                            } else {
+                              vErrors.push(err125);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err126 = {
+                          instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err126];
+                        } else {
+                          vErrors.push(err126);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data50.matchExpressions !== undefined) {
+                      const data53 = data50.matchExpressions;
+                      if (Array.isArray(data53)) {
+                        if (data53.length > 16) {
+                          const err127 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err127];
+                          } else {
+                            vErrors.push(err127);
+                          }
+                          errors++;
+                        }
+                        const len12 = data53.length;
+                        for (let i16 = 0; i16 < len12; i16++) {
+                          const data54 = data53[i16];
+                          if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                            if (data54.key === undefined) {
+                              const err128 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i15 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i16,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err128];
+                              } else {
+                                vErrors.push(err128);
+                              }
+                              errors++;
+                            }
+                            if (data54.operator === undefined) {
+                              const err129 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i15 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i16,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err129];
+                              } else {
+                                vErrors.push(err129);
+                              }
+                              errors++;
+                            }
+                            for (const key12 in data54) {
+                              if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
+                                const err130 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i15 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i16,
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key12 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err130];
+                                } else {
+                                  vErrors.push(err130);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data54.key !== undefined) {
+                              const data55 = data54.key;
+                              if (typeof data55 === 'string') {
+                                if (data55.length > 317) {
+                                  const err131 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServices/' +
+                                      i15 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i16 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err131];
+                                  } else {
+                                    vErrors.push(err131);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err132 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i15 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i16 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err132];
+                                } else {
+                                  vErrors.push(err132);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data54.operator !== undefined) {
+                              const data56 = data54.operator;
+                              if (typeof data56 !== 'string') {
+                                const err133 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i15 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i16 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err133];
+                                } else {
+                                  vErrors.push(err133);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data56 === 'In' ||
+                                  data56 === 'NotIn' ||
+                                  data56 === 'Exists' ||
+                                  data56 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err134 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i15 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i16 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema11.properties.spec.properties.sharedServices.items.properties
+                                        .namespaceSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err134];
+                                } else {
+                                  vErrors.push(err134);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data54.values !== undefined) {
+                              const data57 = data54.values;
+                              if (Array.isArray(data57)) {
+                                if (data57.length > 32) {
+                                  const err135 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServices/' +
+                                      i15 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i16 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err135];
+                                  } else {
+                                    vErrors.push(err135);
+                                  }
+                                  errors++;
+                                }
+                                const len13 = data57.length;
+                                for (let i17 = 0; i17 < len13; i17++) {
+                                  const data58 = data57[i17];
+                                  if (typeof data58 === 'string') {
+                                    if (data58.length > 63) {
+                                      const err136 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/sharedServices/' +
+                                          i15 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i16 +
+                                          '/values/' +
+                                          i17,
+                                        schemaPath:
+                                          '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err136];
+                                      } else {
+                                        vErrors.push(err136);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err137 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/sharedServices/' +
+                                        i15 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i16 +
+                                        '/values/' +
+                                        i17,
+                                      schemaPath:
+                                        '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err137];
+                                    } else {
+                                      vErrors.push(err137);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err138 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i15 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i16 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err138];
+                                } else {
+                                  vErrors.push(err138);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err139 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServices/' +
+                                i15 +
+                                '/namespaceSelector/matchExpressions/' +
+                                i16,
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err139];
+                            } else {
+                              vErrors.push(err139);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err140 = {
+                          instancePath:
+                            instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err140];
+                        } else {
+                          vErrors.push(err140);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err141 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err141];
+                    } else {
+                      vErrors.push(err141);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err142 = {
+                  instancePath: instancePath + '/spec/sharedServices/' + i15,
+                  schemaPath: '#/properties/spec/properties/sharedServices/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err142];
+                } else {
+                  vErrors.push(err142);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err143 = {
+              instancePath: instancePath + '/spec/sharedServices',
+              schemaPath: '#/properties/spec/properties/sharedServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err143];
+            } else {
+              vErrors.push(err143);
+            }
+            errors++;
+          }
+        }
+        if (data3.allowedPrivateCidrs !== undefined) {
+          const data59 = data3.allowedPrivateCidrs;
+          if (Array.isArray(data59)) {
+            if (data59.length > 64) {
+              const err144 = {
+                instancePath: instancePath + '/spec/allowedPrivateCidrs',
+                schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 64 },
+                message: 'must NOT have more than 64 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err144];
+              } else {
+                vErrors.push(err144);
+              }
+              errors++;
+            }
+            if (data59.length < 1) {
+              const err145 = {
+                instancePath: instancePath + '/spec/allowedPrivateCidrs',
+                schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err145];
+              } else {
+                vErrors.push(err145);
+              }
+              errors++;
+            }
+            const len14 = data59.length;
+            for (let i18 = 0; i18 < len14; i18++) {
+              const data60 = data59[i18];
+              if (typeof data60 === 'string') {
+                if (data60.length > 64) {
+                  const err146 = {
+                    instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i18,
+                    schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err146];
+                  } else {
+                    vErrors.push(err146);
+                  }
+                  errors++;
+                }
+              } else {
+                const err147 = {
+                  instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i18,
+                  schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err147];
+                } else {
+                  vErrors.push(err147);
+                }
+                errors++;
+              }
+            }
+            let i19 = data59.length;
+            let j4;
+            if (i19 > 1) {
+              const indices4 = {};
+              for (; i19--; ) {
+                const item4 = data59[i19];
+                if (typeof item4 !== 'string') {
+                  continue;
+                }
+                if (typeof indices4[item4] == 'number') {
+                  j4 = indices4[item4];
+                  const err148 = {
+                    instancePath: instancePath + '/spec/allowedPrivateCidrs',
+                    schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/uniqueItems',
+                    keyword: 'uniqueItems',
+                    params: { i: i19, j: j4 },
+                    message: 'must NOT have duplicate items (items ## ' + j4 + ' and ' + i19 + ' are identical)',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err148];
+                  } else {
+                    vErrors.push(err148);
+                  }
+                  errors++;
+                  break;
+                }
+                indices4[item4] = i19;
+              }
+            }
+          } else {
+            const err149 = {
+              instancePath: instancePath + '/spec/allowedPrivateCidrs',
+              schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err149];
+            } else {
+              vErrors.push(err149);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerNode !== undefined) {
+          const data61 = data3.connectionsPerNode;
+          if (!(typeof data61 == 'number' && !(data61 % 1) && !isNaN(data61) && isFinite(data61))) {
+            const err150 = {
+              instancePath: instancePath + '/spec/connectionsPerNode',
+              schemaPath: '#/properties/spec/properties/connectionsPerNode/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err150];
+            } else {
+              vErrors.push(err150);
+            }
+            errors++;
+          }
+          if (typeof data61 == 'number' && isFinite(data61)) {
+            if (data61 > 1048576 || isNaN(data61)) {
+              const err151 = {
+                instancePath: instancePath + '/spec/connectionsPerNode',
+                schemaPath: '#/properties/spec/properties/connectionsPerNode/maximum',
+                keyword: 'maximum',
+                params: { comparison: '<=', limit: 1048576 },
+                message: 'must be <= 1048576',
+              };
+              if (vErrors === null) {
+                vErrors = [err151];
+              } else {
+                vErrors.push(err151);
+              }
+              errors++;
+            }
+            if (data61 < 1 || isNaN(data61)) {
+              const err152 = {
+                instancePath: instancePath + '/spec/connectionsPerNode',
+                schemaPath: '#/properties/spec/properties/connectionsPerNode/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
+              };
+              if (vErrors === null) {
+                vErrors = [err152];
+              } else {
+                vErrors.push(err152);
+              }
+              errors++;
+            }
+          }
+        }
       } else {
-        const err103 = {
+        const err153 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -1979,17 +2998,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err103];
+          vErrors = [err153];
         } else {
-          vErrors.push(err103);
+          vErrors.push(err153);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data42 = data.status;
-      if (!(data42 && typeof data42 == 'object' && !Array.isArray(data42))) {
-        const err104 = {
+      const data62 = data.status;
+      if (!(data62 && typeof data62 == 'object' && !Array.isArray(data62))) {
+        const err154 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -1997,15 +3016,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err104];
+          vErrors = [err154];
         } else {
-          vErrors.push(err104);
+          vErrors.push(err154);
         }
         errors++;
       }
     }
   } else {
-    const err105 = {
+    const err155 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -2013,9 +3032,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err105];
+      vErrors = [err155];
     } else {
-      vErrors.push(err105);
+      vErrors.push(err155);
     }
     errors++;
   }
@@ -3889,7 +4908,6 @@ const schema14 = {
   },
   additionalProperties: false,
 };
-const func2 = Object.prototype.hasOwnProperty;
 
 function validate13(data, { instancePath = '', parentData, parentDataProperty, rootData = data } = {}) {
   /*# sourceURL="Subnet" */
@@ -9431,6 +10449,14 @@ const schema15 = {
                 additionalProperties: false,
               },
             },
+            allowedPrivateCidrs: {
+              type: 'array',
+              minItems: 1,
+              maxItems: 64,
+              uniqueItems: true,
+              items: { type: 'string', maxLength: 64 },
+            },
+            connectionsPerNode: { type: 'integer', minimum: 1, maximum: 1048576 },
           },
           required: [],
           additionalProperties: false,
@@ -9490,8 +10516,8 @@ const schema15 = {
           properties: {
             external: {
               type: 'object',
-              properties: { subnet: { type: 'string', maxLength: 63 } },
-              required: ['subnet'],
+              properties: { subnet: { type: 'string', maxLength: 63 }, nodeAddress: { type: 'boolean' } },
+              required: [],
               additionalProperties: false,
             },
             placement: {
@@ -9565,6 +10591,48 @@ const schema15 = {
           },
         },
         interfaces: { type: 'string', enum: ['All', 'Additional'] },
+        grants: {
+          type: 'object',
+          properties: {
+            nodeEgress: { type: 'boolean' },
+            exposedServices: { type: 'boolean' },
+            sharedServices: {
+              type: 'object',
+              properties: {
+                namespaceSelector: {
+                  type: 'object',
+                  properties: {
+                    matchLabels: {
+                      type: 'object',
+                      maxProperties: 32,
+                      additionalProperties: { type: 'string', maxLength: 63 },
+                    },
+                    matchExpressions: {
+                      type: 'array',
+                      maxItems: 16,
+                      items: {
+                        type: 'object',
+                        properties: {
+                          key: { type: 'string', maxLength: 317 },
+                          operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                          values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                        },
+                        required: ['key', 'operator'],
+                        additionalProperties: false,
+                      },
+                    },
+                  },
+                  required: [],
+                  additionalProperties: false,
+                },
+              },
+              required: ['namespaceSelector'],
+              additionalProperties: false,
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
       },
       required: ['ranges', 'limits'],
       additionalProperties: false,
@@ -10282,7 +11350,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           const data15 = data3.vpc;
           if (data15 && typeof data15 == 'object' && !Array.isArray(data15)) {
             for (const key4 in data15) {
-              if (!(key4 === 'clusterServices')) {
+              if (!(key4 === 'clusterServices' || key4 === 'allowedPrivateCidrs' || key4 === 'connectionsPerNode')) {
                 const err42 = {
                   instancePath: instancePath + '/spec/vpc',
                   schemaPath: '#/properties/spec/properties/vpc/additionalProperties',
@@ -10472,8 +11540,171 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data15.allowedPrivateCidrs !== undefined) {
+              const data20 = data15.allowedPrivateCidrs;
+              if (Array.isArray(data20)) {
+                if (data20.length > 64) {
+                  const err53 = {
+                    instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err53];
+                  } else {
+                    vErrors.push(err53);
+                  }
+                  errors++;
+                }
+                if (data20.length < 1) {
+                  const err54 = {
+                    instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err54];
+                  } else {
+                    vErrors.push(err54);
+                  }
+                  errors++;
+                }
+                const len3 = data20.length;
+                for (let i3 = 0; i3 < len3; i3++) {
+                  const data21 = data20[i3];
+                  if (typeof data21 === 'string') {
+                    if (data21.length > 64) {
+                      const err55 = {
+                        instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs/' + i3,
+                        schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err55];
+                      } else {
+                        vErrors.push(err55);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err56 = {
+                      instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs/' + i3,
+                      schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err56];
+                    } else {
+                      vErrors.push(err56);
+                    }
+                    errors++;
+                  }
+                }
+                let i4 = data20.length;
+                let j0;
+                if (i4 > 1) {
+                  const indices0 = {};
+                  for (; i4--; ) {
+                    const item0 = data20[i4];
+                    if (typeof item0 !== 'string') {
+                      continue;
+                    }
+                    if (typeof indices0[item0] == 'number') {
+                      j0 = indices0[item0];
+                      const err57 = {
+                        instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
+                        schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/uniqueItems',
+                        keyword: 'uniqueItems',
+                        params: { i: i4, j: j0 },
+                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i4 + ' are identical)',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err57];
+                      } else {
+                        vErrors.push(err57);
+                      }
+                      errors++;
+                      break;
+                    }
+                    indices0[item0] = i4;
+                  }
+                }
+              } else {
+                const err58 = {
+                  instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
+                  schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err58];
+                } else {
+                  vErrors.push(err58);
+                }
+                errors++;
+              }
+            }
+            if (data15.connectionsPerNode !== undefined) {
+              const data22 = data15.connectionsPerNode;
+              if (!(typeof data22 == 'number' && !(data22 % 1) && !isNaN(data22) && isFinite(data22))) {
+                const err59 = {
+                  instancePath: instancePath + '/spec/vpc/connectionsPerNode',
+                  schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err59];
+                } else {
+                  vErrors.push(err59);
+                }
+                errors++;
+              }
+              if (typeof data22 == 'number' && isFinite(data22)) {
+                if (data22 > 1048576 || isNaN(data22)) {
+                  const err60 = {
+                    instancePath: instancePath + '/spec/vpc/connectionsPerNode',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1048576 },
+                    message: 'must be <= 1048576',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err60];
+                  } else {
+                    vErrors.push(err60);
+                  }
+                  errors++;
+                }
+                if (data22 < 1 || isNaN(data22)) {
+                  const err61 = {
+                    instancePath: instancePath + '/spec/vpc/connectionsPerNode',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err61];
+                  } else {
+                    vErrors.push(err61);
+                  }
+                  errors++;
+                }
+              }
+            }
           } else {
-            const err53 = {
+            const err62 = {
               instancePath: instancePath + '/spec/vpc',
               schemaPath: '#/properties/spec/properties/vpc/type',
               keyword: 'type',
@@ -10481,18 +11712,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err53];
+              vErrors = [err62];
             } else {
-              vErrors.push(err53);
+              vErrors.push(err62);
             }
             errors++;
           }
         }
         if (data3.subnet !== undefined) {
-          const data20 = data3.subnet;
-          if (data20 && typeof data20 == 'object' && !Array.isArray(data20)) {
-            if (data20.qos === undefined) {
-              const err54 = {
+          const data23 = data3.subnet;
+          if (data23 && typeof data23 == 'object' && !Array.isArray(data23)) {
+            if (data23.qos === undefined) {
+              const err63 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -10500,14 +11731,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'qos' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err54];
+                vErrors = [err63];
               } else {
-                vErrors.push(err54);
+                vErrors.push(err63);
               }
               errors++;
             }
-            if (data20.dhcp === undefined) {
-              const err55 = {
+            if (data23.dhcp === undefined) {
+              const err64 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -10515,14 +11746,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'dhcp' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err55];
+                vErrors = [err64];
               } else {
-                vErrors.push(err55);
+                vErrors.push(err64);
               }
               errors++;
             }
-            if (data20.retain === undefined) {
-              const err56 = {
+            if (data23.retain === undefined) {
+              const err65 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -10530,15 +11761,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retain' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err56];
+                vErrors = [err65];
               } else {
-                vErrors.push(err56);
+                vErrors.push(err65);
               }
               errors++;
             }
-            for (const key6 in data20) {
+            for (const key6 in data23) {
               if (!(key6 === 'qos' || key6 === 'dhcp' || key6 === 'retain' || key6 === 'mtu' || key6 === 'limits')) {
-                const err57 = {
+                const err66 = {
                   instancePath: instancePath + '/spec/subnet',
                   schemaPath: '#/properties/spec/properties/subnet/additionalProperties',
                   keyword: 'additionalProperties',
@@ -10546,18 +11777,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err57];
+                  vErrors = [err66];
                 } else {
-                  vErrors.push(err57);
+                  vErrors.push(err66);
                 }
                 errors++;
               }
             }
-            if (data20.qos !== undefined) {
-              const data21 = data20.qos;
-              if (data21 && typeof data21 == 'object' && !Array.isArray(data21)) {
-                if (data21.marking === undefined) {
-                  const err58 = {
+            if (data23.qos !== undefined) {
+              const data24 = data23.qos;
+              if (data24 && typeof data24 == 'object' && !Array.isArray(data24)) {
+                if (data24.marking === undefined) {
+                  const err67 = {
                     instancePath: instancePath + '/spec/subnet/qos',
                     schemaPath: '#/properties/spec/properties/subnet/properties/qos/required',
                     keyword: 'required',
@@ -10565,15 +11796,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'marking' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err58];
+                    vErrors = [err67];
                   } else {
-                    vErrors.push(err58);
+                    vErrors.push(err67);
                   }
                   errors++;
                 }
-                for (const key7 in data21) {
+                for (const key7 in data24) {
                   if (!(key7 === 'ingress' || key7 === 'egress' || key7 === 'marking')) {
-                    const err59 = {
+                    const err68 = {
                       instancePath: instancePath + '/spec/subnet/qos',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/additionalProperties',
                       keyword: 'additionalProperties',
@@ -10581,18 +11812,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err59];
+                      vErrors = [err68];
                     } else {
-                      vErrors.push(err59);
+                      vErrors.push(err68);
                     }
                     errors++;
                   }
                 }
-                if (data21.ingress !== undefined) {
-                  const data22 = data21.ingress;
-                  if (data22 && typeof data22 == 'object' && !Array.isArray(data22)) {
-                    if (data22.rate === undefined) {
-                      const err60 = {
+                if (data24.ingress !== undefined) {
+                  const data25 = data24.ingress;
+                  if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
+                    if (data25.rate === undefined) {
+                      const err69 = {
                         instancePath: instancePath + '/spec/subnet/qos/ingress',
                         schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/required',
                         keyword: 'required',
@@ -10600,181 +11831,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'rate' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err60];
+                        vErrors = [err69];
                       } else {
-                        vErrors.push(err60);
+                        vErrors.push(err69);
                       }
                       errors++;
                     }
-                    for (const key8 in data22) {
+                    for (const key8 in data25) {
                       if (!(key8 === 'rate' || key8 === 'burst')) {
-                        const err61 = {
+                        const err70 = {
                           instancePath: instancePath + '/spec/subnet/qos/ingress',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/ingress/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key8 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err61];
-                        } else {
-                          vErrors.push(err61);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data22.rate !== undefined) {
-                      const data23 = data22.rate;
-                      if (typeof data23 === 'string') {
-                        if (data23.length > 32) {
-                          const err62 = {
-                            instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err62];
-                          } else {
-                            vErrors.push(err62);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err63 = {
-                          instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err63];
-                        } else {
-                          vErrors.push(err63);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data22.burst !== undefined) {
-                      const data24 = data22.burst;
-                      if (typeof data24 === 'string') {
-                        if (data24.length > 32) {
-                          const err64 = {
-                            instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err64];
-                          } else {
-                            vErrors.push(err64);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err65 = {
-                          instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err65];
-                        } else {
-                          vErrors.push(err65);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err66 = {
-                      instancePath: instancePath + '/spec/subnet/qos/ingress',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err66];
-                    } else {
-                      vErrors.push(err66);
-                    }
-                    errors++;
-                  }
-                }
-                if (data21.egress !== undefined) {
-                  const data25 = data21.egress;
-                  if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
-                    if (data25.rate === undefined) {
-                      const err67 = {
-                        instancePath: instancePath + '/spec/subnet/qos/egress',
-                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err67];
-                      } else {
-                        vErrors.push(err67);
-                      }
-                      errors++;
-                    }
-                    for (const key9 in data25) {
-                      if (!(key9 === 'rate' || key9 === 'burst')) {
-                        const err68 = {
-                          instancePath: instancePath + '/spec/subnet/qos/egress',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key9 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err68];
-                        } else {
-                          vErrors.push(err68);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data25.rate !== undefined) {
-                      const data26 = data25.rate;
-                      if (typeof data26 === 'string') {
-                        if (data26.length > 32) {
-                          const err69 = {
-                            instancePath: instancePath + '/spec/subnet/qos/egress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err69];
-                          } else {
-                            vErrors.push(err69);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err70 = {
-                          instancePath: instancePath + '/spec/subnet/qos/egress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err70];
@@ -10784,14 +11855,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data25.burst !== undefined) {
-                      const data27 = data25.burst;
-                      if (typeof data27 === 'string') {
-                        if (data27.length > 32) {
+                    if (data25.rate !== undefined) {
+                      const data26 = data25.rate;
+                      if (typeof data26 === 'string') {
+                        if (data26.length > 32) {
                           const err71 = {
-                            instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                            instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
                             schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/maxLength',
+                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/maxLength',
                             keyword: 'maxLength',
                             params: { limit: 32 },
                             message: 'must NOT have more than 32 characters',
@@ -10805,9 +11876,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err72 = {
-                          instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                          instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
                           schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/type',
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -10820,8 +11891,168 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
+                    if (data25.burst !== undefined) {
+                      const data27 = data25.burst;
+                      if (typeof data27 === 'string') {
+                        if (data27.length > 32) {
+                          const err73 = {
+                            instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err73];
+                          } else {
+                            vErrors.push(err73);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err74 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err74];
+                        } else {
+                          vErrors.push(err74);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err73 = {
+                    const err75 = {
+                      instancePath: instancePath + '/spec/subnet/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err75];
+                    } else {
+                      vErrors.push(err75);
+                    }
+                    errors++;
+                  }
+                }
+                if (data24.egress !== undefined) {
+                  const data28 = data24.egress;
+                  if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
+                    if (data28.rate === undefined) {
+                      const err76 = {
+                        instancePath: instancePath + '/spec/subnet/qos/egress',
+                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err76];
+                      } else {
+                        vErrors.push(err76);
+                      }
+                      errors++;
+                    }
+                    for (const key9 in data28) {
+                      if (!(key9 === 'rate' || key9 === 'burst')) {
+                        const err77 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key9 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err77];
+                        } else {
+                          vErrors.push(err77);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data28.rate !== undefined) {
+                      const data29 = data28.rate;
+                      if (typeof data29 === 'string') {
+                        if (data29.length > 32) {
+                          const err78 = {
+                            instancePath: instancePath + '/spec/subnet/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err78];
+                          } else {
+                            vErrors.push(err78);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err79 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err79];
+                        } else {
+                          vErrors.push(err79);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data28.burst !== undefined) {
+                      const data30 = data28.burst;
+                      if (typeof data30 === 'string') {
+                        if (data30.length > 32) {
+                          const err80 = {
+                            instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err80];
+                          } else {
+                            vErrors.push(err80);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err81 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err81];
+                        } else {
+                          vErrors.push(err81);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err82 = {
                       instancePath: instancePath + '/spec/subnet/qos/egress',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/type',
                       keyword: 'type',
@@ -10829,17 +12060,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err73];
+                      vErrors = [err82];
                     } else {
-                      vErrors.push(err73);
+                      vErrors.push(err82);
                     }
                     errors++;
                   }
                 }
-                if (data21.marking !== undefined) {
-                  const data28 = data21.marking;
-                  if (typeof data28 !== 'string') {
-                    const err74 = {
+                if (data24.marking !== undefined) {
+                  const data31 = data24.marking;
+                  if (typeof data31 !== 'string') {
+                    const err83 = {
                       instancePath: instancePath + '/spec/subnet/qos/marking',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/type',
                       keyword: 'type',
@@ -10847,14 +12078,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err74];
+                      vErrors = [err83];
                     } else {
-                      vErrors.push(err74);
+                      vErrors.push(err83);
                     }
                     errors++;
                   }
-                  if (!(data28 === 'Allowed' || data28 === 'Denied')) {
-                    const err75 = {
+                  if (!(data31 === 'Allowed' || data31 === 'Denied')) {
+                    const err84 = {
                       instancePath: instancePath + '/spec/subnet/qos/marking',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/enum',
                       keyword: 'enum',
@@ -10865,15 +12096,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err75];
+                      vErrors = [err84];
                     } else {
-                      vErrors.push(err75);
+                      vErrors.push(err84);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err76 = {
+                const err85 = {
                   instancePath: instancePath + '/spec/subnet/qos',
                   schemaPath: '#/properties/spec/properties/subnet/properties/qos/type',
                   keyword: 'type',
@@ -10881,18 +12112,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err76];
+                  vErrors = [err85];
                 } else {
-                  vErrors.push(err76);
+                  vErrors.push(err85);
                 }
                 errors++;
               }
             }
-            if (data20.dhcp !== undefined) {
-              const data29 = data20.dhcp;
-              if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
-                if (data29.mode === undefined) {
-                  const err77 = {
+            if (data23.dhcp !== undefined) {
+              const data32 = data23.dhcp;
+              if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
+                if (data32.mode === undefined) {
+                  const err86 = {
                     instancePath: instancePath + '/spec/subnet/dhcp',
                     schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
                     keyword: 'required',
@@ -10900,14 +12131,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'mode' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err77];
+                    vErrors = [err86];
                   } else {
-                    vErrors.push(err77);
+                    vErrors.push(err86);
                   }
                   errors++;
                 }
-                if (data29.leaseSeconds === undefined) {
-                  const err78 = {
+                if (data32.leaseSeconds === undefined) {
+                  const err87 = {
                     instancePath: instancePath + '/spec/subnet/dhcp',
                     schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
                     keyword: 'required',
@@ -10915,13 +12146,13 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'leaseSeconds' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err78];
+                    vErrors = [err87];
                   } else {
-                    vErrors.push(err78);
+                    vErrors.push(err87);
                   }
                   errors++;
                 }
-                for (const key10 in data29) {
+                for (const key10 in data32) {
                   if (
                     !(
                       key10 === 'mode' ||
@@ -10931,171 +12162,12 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       key10 === 'ntpServers'
                     )
                   ) {
-                    const err79 = {
+                    const err88 = {
                       instancePath: instancePath + '/spec/subnet/dhcp',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key10 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err79];
-                    } else {
-                      vErrors.push(err79);
-                    }
-                    errors++;
-                  }
-                }
-                if (data29.mode !== undefined) {
-                  const data30 = data29.mode;
-                  if (typeof data30 !== 'string') {
-                    const err80 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/mode',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err80];
-                    } else {
-                      vErrors.push(err80);
-                    }
-                    errors++;
-                  }
-                  if (!(data30 === 'Enabled' || data30 === 'Disabled')) {
-                    const err81 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/mode',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/enum',
-                      keyword: 'enum',
-                      params: {
-                        allowedValues: schema15.properties.spec.properties.subnet.properties.dhcp.properties.mode.enum,
-                      },
-                      message: 'must be equal to one of the allowed values',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err81];
-                    } else {
-                      vErrors.push(err81);
-                    }
-                    errors++;
-                  }
-                }
-                if (data29.leaseSeconds !== undefined) {
-                  const data31 = data29.leaseSeconds;
-                  if (!(typeof data31 == 'number' && !(data31 % 1) && !isNaN(data31) && isFinite(data31))) {
-                    const err82 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err82];
-                    } else {
-                      vErrors.push(err82);
-                    }
-                    errors++;
-                  }
-                  if (typeof data31 == 'number' && isFinite(data31)) {
-                    if (data31 > 31536000 || isNaN(data31)) {
-                      const err83 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 31536000 },
-                        message: 'must be <= 31536000',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err83];
-                      } else {
-                        vErrors.push(err83);
-                      }
-                      errors++;
-                    }
-                    if (data31 < 60 || isNaN(data31)) {
-                      const err84 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 60 },
-                        message: 'must be >= 60',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err84];
-                      } else {
-                        vErrors.push(err84);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-                if (data29.dnsServers !== undefined) {
-                  const data32 = data29.dnsServers;
-                  if (Array.isArray(data32)) {
-                    if (data32.length > 4) {
-                      const err85 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 4 },
-                        message: 'must NOT have more than 4 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err85];
-                      } else {
-                        vErrors.push(err85);
-                      }
-                      errors++;
-                    }
-                    const len3 = data32.length;
-                    for (let i3 = 0; i3 < len3; i3++) {
-                      const data33 = data32[i3];
-                      if (typeof data33 === 'string') {
-                        if (data33.length > 64) {
-                          const err86 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i3,
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err86];
-                          } else {
-                            vErrors.push(err86);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err87 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i3,
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err87];
-                        } else {
-                          vErrors.push(err87);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err88 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
                     };
                     if (vErrors === null) {
                       vErrors = [err88];
@@ -11105,89 +12177,83 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data29.searchDomains !== undefined) {
-                  const data34 = data29.searchDomains;
-                  if (Array.isArray(data34)) {
-                    if (data34.length > 8) {
-                      const err89 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 8 },
-                        message: 'must NOT have more than 8 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err89];
-                      } else {
-                        vErrors.push(err89);
-                      }
-                      errors++;
-                    }
-                    const len4 = data34.length;
-                    for (let i4 = 0; i4 < len4; i4++) {
-                      const data35 = data34[i4];
-                      if (typeof data35 === 'string') {
-                        if (data35.length > 253) {
-                          const err90 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i4,
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 253 },
-                            message: 'must NOT have more than 253 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err90];
-                          } else {
-                            vErrors.push(err90);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err91 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i4,
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err91];
-                        } else {
-                          vErrors.push(err91);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err92 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/type',
+                if (data32.mode !== undefined) {
+                  const data33 = data32.mode;
+                  if (typeof data33 !== 'string') {
+                    const err89 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/mode',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/type',
                       keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
+                      params: { type: 'string' },
+                      message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err92];
+                      vErrors = [err89];
                     } else {
-                      vErrors.push(err92);
+                      vErrors.push(err89);
+                    }
+                    errors++;
+                  }
+                  if (!(data33 === 'Enabled' || data33 === 'Disabled')) {
+                    const err90 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/mode',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues: schema15.properties.spec.properties.subnet.properties.dhcp.properties.mode.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err90];
+                    } else {
+                      vErrors.push(err90);
                     }
                     errors++;
                   }
                 }
-                if (data29.ntpServers !== undefined) {
-                  const data36 = data29.ntpServers;
-                  if (Array.isArray(data36)) {
-                    if (data36.length > 4) {
-                      const err93 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                if (data32.leaseSeconds !== undefined) {
+                  const data34 = data32.leaseSeconds;
+                  if (!(typeof data34 == 'number' && !(data34 % 1) && !isNaN(data34) && isFinite(data34))) {
+                    const err91 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err91];
+                    } else {
+                      vErrors.push(err91);
+                    }
+                    errors++;
+                  }
+                  if (typeof data34 == 'number' && isFinite(data34)) {
+                    if (data34 > 31536000 || isNaN(data34)) {
+                      const err92 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
                         schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 4 },
-                        message: 'must NOT have more than 4 items',
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 31536000 },
+                        message: 'must be <= 31536000',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err92];
+                      } else {
+                        vErrors.push(err92);
+                      }
+                      errors++;
+                    }
+                    if (data34 < 60 || isNaN(data34)) {
+                      const err93 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 60 },
+                        message: 'must be >= 60',
                       };
                       if (vErrors === null) {
                         vErrors = [err93];
@@ -11196,13 +12262,178 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len5 = data36.length;
-                    for (let i5 = 0; i5 < len5; i5++) {
-                      const data37 = data36[i5];
-                      if (typeof data37 === 'string') {
-                        if (data37.length > 64) {
-                          const err94 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i5,
+                  }
+                }
+                if (data32.dnsServers !== undefined) {
+                  const data35 = data32.dnsServers;
+                  if (Array.isArray(data35)) {
+                    if (data35.length > 4) {
+                      const err94 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err94];
+                      } else {
+                        vErrors.push(err94);
+                      }
+                      errors++;
+                    }
+                    const len4 = data35.length;
+                    for (let i5 = 0; i5 < len4; i5++) {
+                      const data36 = data35[i5];
+                      if (typeof data36 === 'string') {
+                        if (data36.length > 64) {
+                          const err95 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i5,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err95];
+                          } else {
+                            vErrors.push(err95);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err96 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i5,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err96];
+                        } else {
+                          vErrors.push(err96);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err97 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err97];
+                    } else {
+                      vErrors.push(err97);
+                    }
+                    errors++;
+                  }
+                }
+                if (data32.searchDomains !== undefined) {
+                  const data37 = data32.searchDomains;
+                  if (Array.isArray(data37)) {
+                    if (data37.length > 8) {
+                      const err98 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 8 },
+                        message: 'must NOT have more than 8 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err98];
+                      } else {
+                        vErrors.push(err98);
+                      }
+                      errors++;
+                    }
+                    const len5 = data37.length;
+                    for (let i6 = 0; i6 < len5; i6++) {
+                      const data38 = data37[i6];
+                      if (typeof data38 === 'string') {
+                        if (data38.length > 253) {
+                          const err99 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i6,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 253 },
+                            message: 'must NOT have more than 253 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err99];
+                          } else {
+                            vErrors.push(err99);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err100 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i6,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err100];
+                        } else {
+                          vErrors.push(err100);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err101 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err101];
+                    } else {
+                      vErrors.push(err101);
+                    }
+                    errors++;
+                  }
+                }
+                if (data32.ntpServers !== undefined) {
+                  const data39 = data32.ntpServers;
+                  if (Array.isArray(data39)) {
+                    if (data39.length > 4) {
+                      const err102 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err102];
+                      } else {
+                        vErrors.push(err102);
+                      }
+                      errors++;
+                    }
+                    const len6 = data39.length;
+                    for (let i7 = 0; i7 < len6; i7++) {
+                      const data40 = data39[i7];
+                      if (typeof data40 === 'string') {
+                        if (data40.length > 64) {
+                          const err103 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i7,
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/maxLength',
                             keyword: 'maxLength',
@@ -11210,15 +12441,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err94];
+                            vErrors = [err103];
                           } else {
-                            vErrors.push(err94);
+                            vErrors.push(err103);
                           }
                           errors++;
                         }
                       } else {
-                        const err95 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i5,
+                        const err104 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i7,
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/type',
                           keyword: 'type',
@@ -11226,15 +12457,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err95];
+                          vErrors = [err104];
                         } else {
-                          vErrors.push(err95);
+                          vErrors.push(err104);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err96 = {
+                    const err105 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/type',
                       keyword: 'type',
@@ -11242,15 +12473,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err96];
+                      vErrors = [err105];
                     } else {
-                      vErrors.push(err96);
+                      vErrors.push(err105);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err97 = {
+                const err106 = {
                   instancePath: instancePath + '/spec/subnet/dhcp',
                   schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/type',
                   keyword: 'type',
@@ -11258,183 +12489,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err97];
+                  vErrors = [err106];
                 } else {
-                  vErrors.push(err97);
+                  vErrors.push(err106);
                 }
                 errors++;
               }
             }
-            if (data20.retain !== undefined) {
-              const data38 = data20.retain;
-              if (typeof data38 !== 'string') {
-                const err98 = {
+            if (data23.retain !== undefined) {
+              const data41 = data23.retain;
+              if (typeof data41 !== 'string') {
+                const err107 = {
                   instancePath: instancePath + '/spec/subnet/retain',
                   schemaPath: '#/properties/spec/properties/subnet/properties/retain/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err98];
-                } else {
-                  vErrors.push(err98);
-                }
-                errors++;
-              }
-              if (
-                !(
-                  data38 === 'Never' ||
-                  data38 === 'StatefulSets' ||
-                  data38 === 'VirtualMachines' ||
-                  data38 === 'StatefulSetsAndVirtualMachines'
-                )
-              ) {
-                const err99 = {
-                  instancePath: instancePath + '/spec/subnet/retain',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err99];
-                } else {
-                  vErrors.push(err99);
-                }
-                errors++;
-              }
-            }
-            if (data20.mtu !== undefined) {
-              const data39 = data20.mtu;
-              if (!(typeof data39 == 'number' && !(data39 % 1) && !isNaN(data39) && isFinite(data39))) {
-                const err100 = {
-                  instancePath: instancePath + '/spec/subnet/mtu',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err100];
-                } else {
-                  vErrors.push(err100);
-                }
-                errors++;
-              }
-              if (typeof data39 == 'number' && isFinite(data39)) {
-                if (data39 > 9216 || isNaN(data39)) {
-                  const err101 = {
-                    instancePath: instancePath + '/spec/subnet/mtu',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 9216 },
-                    message: 'must be <= 9216',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err101];
-                  } else {
-                    vErrors.push(err101);
-                  }
-                  errors++;
-                }
-                if (data39 < 1280 || isNaN(data39)) {
-                  const err102 = {
-                    instancePath: instancePath + '/spec/subnet/mtu',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1280 },
-                    message: 'must be >= 1280',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err102];
-                  } else {
-                    vErrors.push(err102);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data20.limits !== undefined) {
-              const data40 = data20.limits;
-              if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
-                for (const key11 in data40) {
-                  if (!(key11 === 'addressesPerNamespace')) {
-                    const err103 = {
-                      instancePath: instancePath + '/spec/subnet/limits',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key11 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err103];
-                    } else {
-                      vErrors.push(err103);
-                    }
-                    errors++;
-                  }
-                }
-                if (data40.addressesPerNamespace !== undefined) {
-                  const data41 = data40.addressesPerNamespace;
-                  if (!(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))) {
-                    const err104 = {
-                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                      schemaPath:
-                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err104];
-                    } else {
-                      vErrors.push(err104);
-                    }
-                    errors++;
-                  }
-                  if (typeof data41 == 'number' && isFinite(data41)) {
-                    if (data41 > 1000000 || isNaN(data41)) {
-                      const err105 = {
-                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 1000000 },
-                        message: 'must be <= 1000000',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err105];
-                      } else {
-                        vErrors.push(err105);
-                      }
-                      errors++;
-                    }
-                    if (data41 < 1 || isNaN(data41)) {
-                      const err106 = {
-                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 1 },
-                        message: 'must be >= 1',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err106];
-                      } else {
-                        vErrors.push(err106);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-              } else {
-                const err107 = {
-                  instancePath: instancePath + '/spec/subnet/limits',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
                 };
                 if (vErrors === null) {
                   vErrors = [err107];
@@ -11443,99 +12513,109 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-          } else {
-            const err108 = {
-              instancePath: instancePath + '/spec/subnet',
-              schemaPath: '#/properties/spec/properties/subnet/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err108];
-            } else {
-              vErrors.push(err108);
-            }
-            errors++;
-          }
-        }
-        if (data3.gateway !== undefined) {
-          const data42 = data3.gateway;
-          if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
-            if (data42.external === undefined) {
-              const err109 = {
-                instancePath: instancePath + '/spec/gateway',
-                schemaPath: '#/properties/spec/properties/gateway/required',
-                keyword: 'required',
-                params: { missingProperty: 'external' },
-                message: "must have required property '" + 'external' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err109];
-              } else {
-                vErrors.push(err109);
-              }
-              errors++;
-            }
-            if (data42.placement === undefined) {
-              const err110 = {
-                instancePath: instancePath + '/spec/gateway',
-                schemaPath: '#/properties/spec/properties/gateway/required',
-                keyword: 'required',
-                params: { missingProperty: 'placement' },
-                message: "must have required property '" + 'placement' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err110];
-              } else {
-                vErrors.push(err110);
-              }
-              errors++;
-            }
-            for (const key12 in data42) {
-              if (!(key12 === 'external' || key12 === 'placement' || key12 === 'qos')) {
-                const err111 = {
-                  instancePath: instancePath + '/spec/gateway',
-                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key12 },
-                  message: 'must NOT have additional properties',
+              if (
+                !(
+                  data41 === 'Never' ||
+                  data41 === 'StatefulSets' ||
+                  data41 === 'VirtualMachines' ||
+                  data41 === 'StatefulSetsAndVirtualMachines'
+                )
+              ) {
+                const err108 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err111];
+                  vErrors = [err108];
                 } else {
-                  vErrors.push(err111);
+                  vErrors.push(err108);
                 }
                 errors++;
               }
             }
-            if (data42.external !== undefined) {
-              const data43 = data42.external;
-              if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-                if (data43.subnet === undefined) {
-                  const err112 = {
-                    instancePath: instancePath + '/spec/gateway/external',
-                    schemaPath: '#/properties/spec/properties/gateway/properties/external/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'subnet' },
-                    message: "must have required property '" + 'subnet' + "'",
+            if (data23.mtu !== undefined) {
+              const data42 = data23.mtu;
+              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
+                const err109 = {
+                  instancePath: instancePath + '/spec/subnet/mtu',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err109];
+                } else {
+                  vErrors.push(err109);
+                }
+                errors++;
+              }
+              if (typeof data42 == 'number' && isFinite(data42)) {
+                if (data42 > 9216 || isNaN(data42)) {
+                  const err110 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 9216 },
+                    message: 'must be <= 9216',
                   };
                   if (vErrors === null) {
-                    vErrors = [err112];
+                    vErrors = [err110];
                   } else {
-                    vErrors.push(err112);
+                    vErrors.push(err110);
                   }
                   errors++;
                 }
-                for (const key13 in data43) {
-                  if (!(key13 === 'subnet')) {
-                    const err113 = {
-                      instancePath: instancePath + '/spec/gateway/external',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
+                if (data42 < 1280 || isNaN(data42)) {
+                  const err111 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1280 },
+                    message: 'must be >= 1280',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err111];
+                  } else {
+                    vErrors.push(err111);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data23.limits !== undefined) {
+              const data43 = data23.limits;
+              if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+                for (const key11 in data43) {
+                  if (!(key11 === 'addressesPerNamespace')) {
+                    const err112 = {
+                      instancePath: instancePath + '/spec/subnet/limits',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key13 },
+                      params: { additionalProperty: key11 },
                       message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err112];
+                    } else {
+                      vErrors.push(err112);
+                    }
+                    errors++;
+                  }
+                }
+                if (data43.addressesPerNamespace !== undefined) {
+                  const data44 = data43.addressesPerNamespace;
+                  if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
+                    const err113 = {
+                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                      schemaPath:
+                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
                     };
                     if (vErrors === null) {
                       vErrors = [err113];
@@ -11544,18 +12624,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     errors++;
                   }
-                }
-                if (data43.subnet !== undefined) {
-                  const data44 = data43.subnet;
-                  if (typeof data44 === 'string') {
-                    if (data44.length > 63) {
+                  if (typeof data44 == 'number' && isFinite(data44)) {
+                    if (data44 > 1000000 || isNaN(data44)) {
                       const err114 = {
-                        instancePath: instancePath + '/spec/gateway/external/subnet',
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
                         schemaPath:
-                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 1000000 },
+                        message: 'must be <= 1000000',
                       };
                       if (vErrors === null) {
                         vErrors = [err114];
@@ -11564,26 +12641,28 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                  } else {
-                    const err115 = {
-                      instancePath: instancePath + '/spec/gateway/external/subnet',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/external/properties/subnet/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err115];
-                    } else {
-                      vErrors.push(err115);
+                    if (data44 < 1 || isNaN(data44)) {
+                      const err115 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err115];
+                      } else {
+                        vErrors.push(err115);
+                      }
+                      errors++;
                     }
-                    errors++;
                   }
                 }
               } else {
                 const err116 = {
-                  instancePath: instancePath + '/spec/gateway/external',
-                  schemaPath: '#/properties/spec/properties/gateway/properties/external/type',
+                  instancePath: instancePath + '/spec/subnet/limits',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
@@ -11596,11 +12675,166 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data42.placement !== undefined) {
-              const data45 = data42.placement;
-              if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
-                if (data45.replicas === undefined) {
-                  const err117 = {
+          } else {
+            const err117 = {
+              instancePath: instancePath + '/spec/subnet',
+              schemaPath: '#/properties/spec/properties/subnet/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err117];
+            } else {
+              vErrors.push(err117);
+            }
+            errors++;
+          }
+        }
+        if (data3.gateway !== undefined) {
+          const data45 = data3.gateway;
+          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+            if (data45.external === undefined) {
+              const err118 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'external' },
+                message: "must have required property '" + 'external' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err118];
+              } else {
+                vErrors.push(err118);
+              }
+              errors++;
+            }
+            if (data45.placement === undefined) {
+              const err119 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'placement' },
+                message: "must have required property '" + 'placement' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err119];
+              } else {
+                vErrors.push(err119);
+              }
+              errors++;
+            }
+            for (const key12 in data45) {
+              if (!(key12 === 'external' || key12 === 'placement' || key12 === 'qos')) {
+                const err120 = {
+                  instancePath: instancePath + '/spec/gateway',
+                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key12 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err120];
+                } else {
+                  vErrors.push(err120);
+                }
+                errors++;
+              }
+            }
+            if (data45.external !== undefined) {
+              const data46 = data45.external;
+              if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
+                for (const key13 in data46) {
+                  if (!(key13 === 'subnet' || key13 === 'nodeAddress')) {
+                    const err121 = {
+                      instancePath: instancePath + '/spec/gateway/external',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key13 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err121];
+                    } else {
+                      vErrors.push(err121);
+                    }
+                    errors++;
+                  }
+                }
+                if (data46.subnet !== undefined) {
+                  const data47 = data46.subnet;
+                  if (typeof data47 === 'string') {
+                    if (data47.length > 63) {
+                      const err122 = {
+                        instancePath: instancePath + '/spec/gateway/external/subnet',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err122];
+                      } else {
+                        vErrors.push(err122);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err123 = {
+                      instancePath: instancePath + '/spec/gateway/external/subnet',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/properties/subnet/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err123];
+                    } else {
+                      vErrors.push(err123);
+                    }
+                    errors++;
+                  }
+                }
+                if (data46.nodeAddress !== undefined) {
+                  if (typeof data46.nodeAddress !== 'boolean') {
+                    const err124 = {
+                      instancePath: instancePath + '/spec/gateway/external/nodeAddress',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/external/properties/nodeAddress/type',
+                      keyword: 'type',
+                      params: { type: 'boolean' },
+                      message: 'must be boolean',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err124];
+                    } else {
+                      vErrors.push(err124);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err125 = {
+                  instancePath: instancePath + '/spec/gateway/external',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/external/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err125];
+                } else {
+                  vErrors.push(err125);
+                }
+                errors++;
+              }
+            }
+            if (data45.placement !== undefined) {
+              const data49 = data45.placement;
+              if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
+                if (data49.replicas === undefined) {
+                  const err126 = {
                     instancePath: instancePath + '/spec/gateway/placement',
                     schemaPath: '#/properties/spec/properties/gateway/properties/placement/required',
                     keyword: 'required',
@@ -11608,13 +12842,13 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'replicas' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err117];
+                    vErrors = [err126];
                   } else {
-                    vErrors.push(err117);
+                    vErrors.push(err126);
                   }
                   errors++;
                 }
-                for (const key14 in data45) {
+                for (const key14 in data49) {
                   if (
                     !(
                       key14 === 'nodeSelector' ||
@@ -11623,7 +12857,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       key14 === 'failback'
                     )
                   ) {
-                    const err118 = {
+                    const err127 = {
                       instancePath: instancePath + '/spec/gateway/placement',
                       schemaPath: '#/properties/spec/properties/gateway/properties/placement/additionalProperties',
                       keyword: 'additionalProperties',
@@ -11631,19 +12865,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err118];
+                      vErrors = [err127];
                     } else {
-                      vErrors.push(err118);
+                      vErrors.push(err127);
                     }
                     errors++;
                   }
                 }
-                if (data45.nodeSelector !== undefined) {
-                  const data46 = data45.nodeSelector;
-                  if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
-                    for (const key15 in data46) {
+                if (data49.nodeSelector !== undefined) {
+                  const data50 = data49.nodeSelector;
+                  if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                    for (const key15 in data50) {
                       if (!(key15 === 'matchLabels' || key15 === 'matchExpressions')) {
-                        const err119 = {
+                        const err128 = {
                           instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/additionalProperties',
@@ -11652,18 +12886,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err119];
+                          vErrors = [err128];
                         } else {
-                          vErrors.push(err119);
+                          vErrors.push(err128);
                         }
                         errors++;
                       }
                     }
-                    if (data46.matchLabels !== undefined) {
-                      const data47 = data46.matchLabels;
-                      if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
-                        if (Object.keys(data47).length > 32) {
-                          const err120 = {
+                    if (data50.matchLabels !== undefined) {
+                      const data51 = data50.matchLabels;
+                      if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+                        if (Object.keys(data51).length > 32) {
+                          const err129 = {
                             instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -11672,17 +12906,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err120];
+                            vErrors = [err129];
                           } else {
-                            vErrors.push(err120);
+                            vErrors.push(err129);
                           }
                           errors++;
                         }
-                        for (const key16 in data47) {
-                          const data48 = data47[key16];
-                          if (typeof data48 === 'string') {
-                            if (data48.length > 63) {
-                              const err121 = {
+                        for (const key16 in data51) {
+                          const data52 = data51[key16];
+                          if (typeof data52 === 'string') {
+                            if (data52.length > 63) {
+                              const err130 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/gateway/placement/nodeSelector/matchLabels/' +
@@ -11694,14 +12928,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err121];
+                                vErrors = [err130];
                               } else {
-                                vErrors.push(err121);
+                                vErrors.push(err130);
                               }
                               errors++;
                             }
                           } else {
-                            const err122 = {
+                            const err131 = {
                               instancePath:
                                 instancePath +
                                 '/spec/gateway/placement/nodeSelector/matchLabels/' +
@@ -11713,15 +12947,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err122];
+                              vErrors = [err131];
                             } else {
-                              vErrors.push(err122);
+                              vErrors.push(err131);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err123 = {
+                        const err132 = {
                           instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/type',
@@ -11730,18 +12964,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err123];
+                          vErrors = [err132];
                         } else {
-                          vErrors.push(err123);
+                          vErrors.push(err132);
                         }
                         errors++;
                       }
                     }
-                    if (data46.matchExpressions !== undefined) {
-                      const data49 = data46.matchExpressions;
-                      if (Array.isArray(data49)) {
-                        if (data49.length > 16) {
-                          const err124 = {
+                    if (data50.matchExpressions !== undefined) {
+                      const data53 = data50.matchExpressions;
+                      if (Array.isArray(data53)) {
+                        if (data53.length > 16) {
+                          const err133 = {
                             instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -11750,20 +12984,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err124];
+                            vErrors = [err133];
                           } else {
-                            vErrors.push(err124);
+                            vErrors.push(err133);
                           }
                           errors++;
                         }
-                        const len6 = data49.length;
-                        for (let i6 = 0; i6 < len6; i6++) {
-                          const data50 = data49[i6];
-                          if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                            if (data50.key === undefined) {
-                              const err125 = {
+                        const len7 = data53.length;
+                        for (let i8 = 0; i8 < len7; i8++) {
+                          const data54 = data53[i8];
+                          if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                            if (data54.key === undefined) {
+                              const err134 = {
                                 instancePath:
-                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
                                 schemaPath:
                                   '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -11771,16 +13005,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err125];
+                                vErrors = [err134];
                               } else {
-                                vErrors.push(err125);
+                                vErrors.push(err134);
                               }
                               errors++;
                             }
-                            if (data50.operator === undefined) {
-                              const err126 = {
+                            if (data54.operator === undefined) {
+                              const err135 = {
                                 instancePath:
-                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
                                 schemaPath:
                                   '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -11788,17 +13022,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err126];
+                                vErrors = [err135];
                               } else {
-                                vErrors.push(err126);
+                                vErrors.push(err135);
                               }
                               errors++;
                             }
-                            for (const key17 in data50) {
+                            for (const key17 in data54) {
                               if (!(key17 === 'key' || key17 === 'operator' || key17 === 'values')) {
-                                const err127 = {
+                                const err136 = {
                                   instancePath:
-                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
@@ -11806,22 +13040,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err127];
+                                  vErrors = [err136];
                                 } else {
-                                  vErrors.push(err127);
+                                  vErrors.push(err136);
                                 }
                                 errors++;
                               }
                             }
-                            if (data50.key !== undefined) {
-                              const data51 = data50.key;
-                              if (typeof data51 === 'string') {
-                                if (data51.length > 317) {
-                                  const err128 = {
+                            if (data54.key !== undefined) {
+                              const data55 = data54.key;
+                              if (typeof data55 === 'string') {
+                                if (data55.length > 317) {
+                                  const err137 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                      i6 +
+                                      i8 +
                                       '/key',
                                     schemaPath:
                                       '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -11830,18 +13064,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err128];
+                                    vErrors = [err137];
                                   } else {
-                                    vErrors.push(err128);
+                                    vErrors.push(err137);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err129 = {
+                                const err138 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i6 +
+                                    i8 +
                                     '/key',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
@@ -11850,21 +13084,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err129];
+                                  vErrors = [err138];
                                 } else {
-                                  vErrors.push(err129);
+                                  vErrors.push(err138);
                                 }
                                 errors++;
                               }
                             }
-                            if (data50.operator !== undefined) {
-                              const data52 = data50.operator;
-                              if (typeof data52 !== 'string') {
-                                const err130 = {
+                            if (data54.operator !== undefined) {
+                              const data56 = data54.operator;
+                              if (typeof data56 !== 'string') {
+                                const err139 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i6 +
+                                    i8 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
@@ -11873,25 +13107,25 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err130];
+                                  vErrors = [err139];
                                 } else {
-                                  vErrors.push(err130);
+                                  vErrors.push(err139);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data52 === 'In' ||
-                                  data52 === 'NotIn' ||
-                                  data52 === 'Exists' ||
-                                  data52 === 'DoesNotExist'
+                                  data56 === 'In' ||
+                                  data56 === 'NotIn' ||
+                                  data56 === 'Exists' ||
+                                  data56 === 'DoesNotExist'
                                 )
                               ) {
-                                const err131 = {
+                                const err140 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i6 +
+                                    i8 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -11904,22 +13138,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err131];
+                                  vErrors = [err140];
                                 } else {
-                                  vErrors.push(err131);
+                                  vErrors.push(err140);
                                 }
                                 errors++;
                               }
                             }
-                            if (data50.values !== undefined) {
-                              const data53 = data50.values;
-                              if (Array.isArray(data53)) {
-                                if (data53.length > 32) {
-                                  const err132 = {
+                            if (data54.values !== undefined) {
+                              const data57 = data54.values;
+                              if (Array.isArray(data57)) {
+                                if (data57.length > 32) {
+                                  const err141 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                      i6 +
+                                      i8 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -11928,24 +13162,24 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err132];
+                                    vErrors = [err141];
                                   } else {
-                                    vErrors.push(err132);
+                                    vErrors.push(err141);
                                   }
                                   errors++;
                                 }
-                                const len7 = data53.length;
-                                for (let i7 = 0; i7 < len7; i7++) {
-                                  const data54 = data53[i7];
-                                  if (typeof data54 === 'string') {
-                                    if (data54.length > 63) {
-                                      const err133 = {
+                                const len8 = data57.length;
+                                for (let i9 = 0; i9 < len8; i9++) {
+                                  const data58 = data57[i9];
+                                  if (typeof data58 === 'string') {
+                                    if (data58.length > 63) {
+                                      const err142 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                          i6 +
+                                          i8 +
                                           '/values/' +
-                                          i7,
+                                          i9,
                                         schemaPath:
                                           '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -11953,20 +13187,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err133];
+                                        vErrors = [err142];
                                       } else {
-                                        vErrors.push(err133);
+                                        vErrors.push(err142);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err134 = {
+                                    const err143 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                        i6 +
+                                        i8 +
                                         '/values/' +
-                                        i7,
+                                        i9,
                                       schemaPath:
                                         '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -11974,19 +13208,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err134];
+                                      vErrors = [err143];
                                     } else {
-                                      vErrors.push(err134);
+                                      vErrors.push(err143);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err135 = {
+                                const err144 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i6 +
+                                    i8 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
@@ -11995,17 +13229,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err135];
+                                  vErrors = [err144];
                                 } else {
-                                  vErrors.push(err135);
+                                  vErrors.push(err144);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err136 = {
+                            const err145 = {
                               instancePath:
-                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i6,
+                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
                               schemaPath:
                                 '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -12013,15 +13247,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err136];
+                              vErrors = [err145];
                             } else {
-                              vErrors.push(err136);
+                              vErrors.push(err145);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err137 = {
+                        const err146 = {
                           instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/type',
@@ -12030,182 +13264,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err137];
+                          vErrors = [err146];
                         } else {
-                          vErrors.push(err137);
+                          vErrors.push(err146);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err138 = {
+                    const err147 = {
                       instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err138];
-                    } else {
-                      vErrors.push(err138);
-                    }
-                    errors++;
-                  }
-                }
-                if (data45.replicas !== undefined) {
-                  const data55 = data45.replicas;
-                  if (!(typeof data55 == 'number' && !(data55 % 1) && !isNaN(data55) && isFinite(data55))) {
-                    const err139 = {
-                      instancePath: instancePath + '/spec/gateway/placement/replicas',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/replicas/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err139];
-                    } else {
-                      vErrors.push(err139);
-                    }
-                    errors++;
-                  }
-                  if (typeof data55 == 'number' && isFinite(data55)) {
-                    if (data55 > 5 || isNaN(data55)) {
-                      const err140 = {
-                        instancePath: instancePath + '/spec/gateway/placement/replicas',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 5 },
-                        message: 'must be <= 5',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err140];
-                      } else {
-                        vErrors.push(err140);
-                      }
-                      errors++;
-                    }
-                    if (data55 < 1 || isNaN(data55)) {
-                      const err141 = {
-                        instancePath: instancePath + '/spec/gateway/placement/replicas',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 1 },
-                        message: 'must be >= 1',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err141];
-                      } else {
-                        vErrors.push(err141);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-                if (data45.preferredNodes !== undefined) {
-                  const data56 = data45.preferredNodes;
-                  if (Array.isArray(data56)) {
-                    if (data56.length > 5) {
-                      const err142 = {
-                        instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 5 },
-                        message: 'must NOT have more than 5 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err142];
-                      } else {
-                        vErrors.push(err142);
-                      }
-                      errors++;
-                    }
-                    const len8 = data56.length;
-                    for (let i8 = 0; i8 < len8; i8++) {
-                      const data57 = data56[i8];
-                      if (typeof data57 === 'string') {
-                        if (data57.length > 253) {
-                          const err143 = {
-                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i8,
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 253 },
-                            message: 'must NOT have more than 253 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err143];
-                          } else {
-                            vErrors.push(err143);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err144 = {
-                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i8,
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err144];
-                        } else {
-                          vErrors.push(err144);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err145 = {
-                      instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
-                      schemaPath:
-                        '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err145];
-                    } else {
-                      vErrors.push(err145);
-                    }
-                    errors++;
-                  }
-                }
-                if (data45.failback !== undefined) {
-                  const data58 = data45.failback;
-                  if (typeof data58 !== 'string') {
-                    const err146 = {
-                      instancePath: instancePath + '/spec/gateway/placement/failback',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err146];
-                    } else {
-                      vErrors.push(err146);
-                    }
-                    errors++;
-                  }
-                  if (!(data58 === 'Always' || data58 === 'Never')) {
-                    const err147 = {
-                      instancePath: instancePath + '/spec/gateway/placement/failback',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/enum',
-                      keyword: 'enum',
-                      params: {
-                        allowedValues:
-                          schema15.properties.spec.properties.gateway.properties.placement.properties.failback.enum,
-                      },
-                      message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
                       vErrors = [err147];
@@ -12215,52 +13288,48 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-              } else {
-                const err148 = {
-                  instancePath: instancePath + '/spec/gateway/placement',
-                  schemaPath: '#/properties/spec/properties/gateway/properties/placement/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err148];
-                } else {
-                  vErrors.push(err148);
-                }
-                errors++;
-              }
-            }
-            if (data42.qos !== undefined) {
-              const data59 = data42.qos;
-              if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
-                for (const key18 in data59) {
-                  if (!(key18 === 'ingress' || key18 === 'egress')) {
-                    const err149 = {
-                      instancePath: instancePath + '/spec/gateway/qos',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key18 },
-                      message: 'must NOT have additional properties',
+                if (data49.replicas !== undefined) {
+                  const data59 = data49.replicas;
+                  if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
+                    const err148 = {
+                      instancePath: instancePath + '/spec/gateway/placement/replicas',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/replicas/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
                     };
                     if (vErrors === null) {
-                      vErrors = [err149];
+                      vErrors = [err148];
                     } else {
-                      vErrors.push(err149);
+                      vErrors.push(err148);
                     }
                     errors++;
                   }
-                }
-                if (data59.ingress !== undefined) {
-                  const data60 = data59.ingress;
-                  if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
-                    if (data60.rate === undefined) {
+                  if (typeof data59 == 'number' && isFinite(data59)) {
+                    if (data59 > 5 || isNaN(data59)) {
+                      const err149 = {
+                        instancePath: instancePath + '/spec/gateway/placement/replicas',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 5 },
+                        message: 'must be <= 5',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err149];
+                      } else {
+                        vErrors.push(err149);
+                      }
+                      errors++;
+                    }
+                    if (data59 < 1 || isNaN(data59)) {
                       const err150 = {
-                        instancePath: instancePath + '/spec/gateway/qos/ingress',
-                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
+                        instancePath: instancePath + '/spec/gateway/placement/replicas',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
                       };
                       if (vErrors === null) {
                         vErrors = [err150];
@@ -12269,35 +13338,39 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    for (const key19 in data60) {
-                      if (!(key19 === 'rate' || key19 === 'burst')) {
-                        const err151 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key19 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err151];
-                        } else {
-                          vErrors.push(err151);
-                        }
-                        errors++;
+                  }
+                }
+                if (data49.preferredNodes !== undefined) {
+                  const data60 = data49.preferredNodes;
+                  if (Array.isArray(data60)) {
+                    if (data60.length > 5) {
+                      const err151 = {
+                        instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 5 },
+                        message: 'must NOT have more than 5 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err151];
+                      } else {
+                        vErrors.push(err151);
                       }
+                      errors++;
                     }
-                    if (data60.rate !== undefined) {
-                      const data61 = data60.rate;
+                    const len9 = data60.length;
+                    for (let i10 = 0; i10 < len9; i10++) {
+                      const data61 = data60[i10];
                       if (typeof data61 === 'string') {
-                        if (data61.length > 32) {
+                        if (data61.length > 253) {
                           const err152 = {
-                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i10,
                             schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
+                              '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
+                            params: { limit: 253 },
+                            message: 'must NOT have more than 253 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err152];
@@ -12308,9 +13381,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err153 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i10,
                           schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
+                            '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -12323,49 +13396,50 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data60.burst !== undefined) {
-                      const data62 = data60.burst;
-                      if (typeof data62 === 'string') {
-                        if (data62.length > 32) {
-                          const err154 = {
-                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err154];
-                          } else {
-                            vErrors.push(err154);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err155 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err155];
-                        } else {
-                          vErrors.push(err155);
-                        }
-                        errors++;
-                      }
-                    }
                   } else {
-                    const err156 = {
-                      instancePath: instancePath + '/spec/gateway/qos/ingress',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
+                    const err154 = {
+                      instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/type',
                       keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err154];
+                    } else {
+                      vErrors.push(err154);
+                    }
+                    errors++;
+                  }
+                }
+                if (data49.failback !== undefined) {
+                  const data62 = data49.failback;
+                  if (typeof data62 !== 'string') {
+                    const err155 = {
+                      instancePath: instancePath + '/spec/gateway/placement/failback',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err155];
+                    } else {
+                      vErrors.push(err155);
+                    }
+                    errors++;
+                  }
+                  if (!(data62 === 'Always' || data62 === 'Never')) {
+                    const err156 = {
+                      instancePath: instancePath + '/spec/gateway/placement/failback',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues:
+                          schema15.properties.spec.properties.gateway.properties.placement.properties.failback.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
                       vErrors = [err156];
@@ -12375,69 +13449,69 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data59.egress !== undefined) {
-                  const data63 = data59.egress;
-                  if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
-                    if (data63.rate === undefined) {
-                      const err157 = {
-                        instancePath: instancePath + '/spec/gateway/qos/egress',
-                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
+              } else {
+                const err157 = {
+                  instancePath: instancePath + '/spec/gateway/placement',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/placement/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err157];
+                } else {
+                  vErrors.push(err157);
+                }
+                errors++;
+              }
+            }
+            if (data45.qos !== undefined) {
+              const data63 = data45.qos;
+              if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                for (const key18 in data63) {
+                  if (!(key18 === 'ingress' || key18 === 'egress')) {
+                    const err158 = {
+                      instancePath: instancePath + '/spec/gateway/qos',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key18 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err158];
+                    } else {
+                      vErrors.push(err158);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.ingress !== undefined) {
+                  const data64 = data63.ingress;
+                  if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
+                    if (data64.rate === undefined) {
+                      const err159 = {
+                        instancePath: instancePath + '/spec/gateway/qos/ingress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
                         keyword: 'required',
                         params: { missingProperty: 'rate' },
                         message: "must have required property '" + 'rate' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err157];
+                        vErrors = [err159];
                       } else {
-                        vErrors.push(err157);
+                        vErrors.push(err159);
                       }
                       errors++;
                     }
-                    for (const key20 in data63) {
-                      if (!(key20 === 'rate' || key20 === 'burst')) {
-                        const err158 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key20 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err158];
-                        } else {
-                          vErrors.push(err158);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data63.rate !== undefined) {
-                      const data64 = data63.rate;
-                      if (typeof data64 === 'string') {
-                        if (data64.length > 32) {
-                          const err159 = {
-                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err159];
-                          } else {
-                            vErrors.push(err159);
-                          }
-                          errors++;
-                        }
-                      } else {
+                    for (const key19 in data64) {
+                      if (!(key19 === 'rate' || key19 === 'burst')) {
                         const err160 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                          instancePath: instancePath + '/spec/gateway/qos/ingress',
                           schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key19 },
+                          message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
                           vErrors = [err160];
@@ -12447,14 +13521,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data63.burst !== undefined) {
-                      const data65 = data63.burst;
+                    if (data64.rate !== undefined) {
+                      const data65 = data64.rate;
                       if (typeof data65 === 'string') {
                         if (data65.length > 32) {
                           const err161 = {
-                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
                             schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
                             keyword: 'maxLength',
                             params: { limit: 32 },
                             message: 'must NOT have more than 32 characters',
@@ -12468,9 +13542,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err162 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
                           schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -12483,8 +13557,168 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
+                    if (data64.burst !== undefined) {
+                      const data66 = data64.burst;
+                      if (typeof data66 === 'string') {
+                        if (data66.length > 32) {
+                          const err163 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err163];
+                          } else {
+                            vErrors.push(err163);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err164 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err164];
+                        } else {
+                          vErrors.push(err164);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err163 = {
+                    const err165 = {
+                      instancePath: instancePath + '/spec/gateway/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err165];
+                    } else {
+                      vErrors.push(err165);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.egress !== undefined) {
+                  const data67 = data63.egress;
+                  if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
+                    if (data67.rate === undefined) {
+                      const err166 = {
+                        instancePath: instancePath + '/spec/gateway/qos/egress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err166];
+                      } else {
+                        vErrors.push(err166);
+                      }
+                      errors++;
+                    }
+                    for (const key20 in data67) {
+                      if (!(key20 === 'rate' || key20 === 'burst')) {
+                        const err167 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key20 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err167];
+                        } else {
+                          vErrors.push(err167);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data67.rate !== undefined) {
+                      const data68 = data67.rate;
+                      if (typeof data68 === 'string') {
+                        if (data68.length > 32) {
+                          const err168 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err168];
+                          } else {
+                            vErrors.push(err168);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err169 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err169];
+                        } else {
+                          vErrors.push(err169);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data67.burst !== undefined) {
+                      const data69 = data67.burst;
+                      if (typeof data69 === 'string') {
+                        if (data69.length > 32) {
+                          const err170 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err170];
+                          } else {
+                            vErrors.push(err170);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err171 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err171];
+                        } else {
+                          vErrors.push(err171);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err172 = {
                       instancePath: instancePath + '/spec/gateway/qos/egress',
                       schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/type',
                       keyword: 'type',
@@ -12492,15 +13726,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err163];
+                      vErrors = [err172];
                     } else {
-                      vErrors.push(err163);
+                      vErrors.push(err172);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err164 = {
+                const err173 = {
                   instancePath: instancePath + '/spec/gateway/qos',
                   schemaPath: '#/properties/spec/properties/gateway/properties/qos/type',
                   keyword: 'type',
@@ -12508,15 +13742,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err164];
+                  vErrors = [err173];
                 } else {
-                  vErrors.push(err164);
+                  vErrors.push(err173);
                 }
                 errors++;
               }
             }
           } else {
-            const err165 = {
+            const err174 = {
               instancePath: instancePath + '/spec/gateway',
               schemaPath: '#/properties/spec/properties/gateway/type',
               keyword: 'type',
@@ -12524,18 +13758,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err165];
+              vErrors = [err174];
             } else {
-              vErrors.push(err165);
+              vErrors.push(err174);
             }
             errors++;
           }
         }
         if (data3.sharedVpc !== undefined) {
-          const data66 = data3.sharedVpc;
-          if (typeof data66 === 'string') {
-            if (data66.length > 63) {
-              const err166 = {
+          const data70 = data3.sharedVpc;
+          if (typeof data70 === 'string') {
+            if (data70.length > 63) {
+              const err175 = {
                 instancePath: instancePath + '/spec/sharedVpc',
                 schemaPath: '#/properties/spec/properties/sharedVpc/maxLength',
                 keyword: 'maxLength',
@@ -12543,173 +13777,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 63 characters',
               };
               if (vErrors === null) {
-                vErrors = [err166];
+                vErrors = [err175];
               } else {
-                vErrors.push(err166);
+                vErrors.push(err175);
               }
               errors++;
             }
           } else {
-            const err167 = {
+            const err176 = {
               instancePath: instancePath + '/spec/sharedVpc',
               schemaPath: '#/properties/spec/properties/sharedVpc/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err167];
-            } else {
-              vErrors.push(err167);
-            }
-            errors++;
-          }
-        }
-        if (data3.allowFrom !== undefined) {
-          const data67 = data3.allowFrom;
-          if (Array.isArray(data67)) {
-            if (data67.length > 16) {
-              const err168 = {
-                instancePath: instancePath + '/spec/allowFrom',
-                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err168];
-              } else {
-                vErrors.push(err168);
-              }
-              errors++;
-            }
-            const len9 = data67.length;
-            for (let i9 = 0; i9 < len9; i9++) {
-              const data68 = data67[i9];
-              if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
-                for (const key21 in data68) {
-                  if (!(key21 === 'subnet' || key21 === 'cidr')) {
-                    const err169 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i9,
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key21 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err169];
-                    } else {
-                      vErrors.push(err169);
-                    }
-                    errors++;
-                  }
-                }
-                if (data68.subnet !== undefined) {
-                  const data69 = data68.subnet;
-                  if (typeof data69 === 'string') {
-                    if (data69.length > 63) {
-                      const err170 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i9 + '/subnet',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err170];
-                      } else {
-                        vErrors.push(err170);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err171 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i9 + '/subnet',
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err171];
-                    } else {
-                      vErrors.push(err171);
-                    }
-                    errors++;
-                  }
-                }
-                if (data68.cidr !== undefined) {
-                  const data70 = data68.cidr;
-                  if (typeof data70 === 'string') {
-                    if (data70.length > 64) {
-                      const err172 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i9 + '/cidr',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err172];
-                      } else {
-                        vErrors.push(err172);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err173 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i9 + '/cidr',
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err173];
-                    } else {
-                      vErrors.push(err173);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err174 = {
-                  instancePath: instancePath + '/spec/allowFrom/' + i9,
-                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err174];
-                } else {
-                  vErrors.push(err174);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err175 = {
-              instancePath: instancePath + '/spec/allowFrom',
-              schemaPath: '#/properties/spec/properties/allowFrom/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err175];
-            } else {
-              vErrors.push(err175);
-            }
-            errors++;
-          }
-        }
-        if (data3.interfaces !== undefined) {
-          const data71 = data3.interfaces;
-          if (typeof data71 !== 'string') {
-            const err176 = {
-              instancePath: instancePath + '/spec/interfaces',
-              schemaPath: '#/properties/spec/properties/interfaces/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -12721,8 +13798,165 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data71 === 'All' || data71 === 'Additional')) {
-            const err177 = {
+        }
+        if (data3.allowFrom !== undefined) {
+          const data71 = data3.allowFrom;
+          if (Array.isArray(data71)) {
+            if (data71.length > 16) {
+              const err177 = {
+                instancePath: instancePath + '/spec/allowFrom',
+                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err177];
+              } else {
+                vErrors.push(err177);
+              }
+              errors++;
+            }
+            const len10 = data71.length;
+            for (let i11 = 0; i11 < len10; i11++) {
+              const data72 = data71[i11];
+              if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
+                for (const key21 in data72) {
+                  if (!(key21 === 'subnet' || key21 === 'cidr')) {
+                    const err178 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i11,
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key21 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err178];
+                    } else {
+                      vErrors.push(err178);
+                    }
+                    errors++;
+                  }
+                }
+                if (data72.subnet !== undefined) {
+                  const data73 = data72.subnet;
+                  if (typeof data73 === 'string') {
+                    if (data73.length > 63) {
+                      const err179 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/subnet',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err179];
+                      } else {
+                        vErrors.push(err179);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err180 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i11 + '/subnet',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err180];
+                    } else {
+                      vErrors.push(err180);
+                    }
+                    errors++;
+                  }
+                }
+                if (data72.cidr !== undefined) {
+                  const data74 = data72.cidr;
+                  if (typeof data74 === 'string') {
+                    if (data74.length > 64) {
+                      const err181 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/cidr',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err181];
+                      } else {
+                        vErrors.push(err181);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err182 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i11 + '/cidr',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err182];
+                    } else {
+                      vErrors.push(err182);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err183 = {
+                  instancePath: instancePath + '/spec/allowFrom/' + i11,
+                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err183];
+                } else {
+                  vErrors.push(err183);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err184 = {
+              instancePath: instancePath + '/spec/allowFrom',
+              schemaPath: '#/properties/spec/properties/allowFrom/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err184];
+            } else {
+              vErrors.push(err184);
+            }
+            errors++;
+          }
+        }
+        if (data3.interfaces !== undefined) {
+          const data75 = data3.interfaces;
+          if (typeof data75 !== 'string') {
+            const err185 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err185];
+            } else {
+              vErrors.push(err185);
+            }
+            errors++;
+          }
+          if (!(data75 === 'All' || data75 === 'Additional')) {
+            const err186 = {
               instancePath: instancePath + '/spec/interfaces',
               schemaPath: '#/properties/spec/properties/interfaces/enum',
               keyword: 'enum',
@@ -12730,15 +13964,559 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err177];
+              vErrors = [err186];
             } else {
-              vErrors.push(err177);
+              vErrors.push(err186);
+            }
+            errors++;
+          }
+        }
+        if (data3.grants !== undefined) {
+          const data76 = data3.grants;
+          if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
+            for (const key22 in data76) {
+              if (!(key22 === 'nodeEgress' || key22 === 'exposedServices' || key22 === 'sharedServices')) {
+                const err187 = {
+                  instancePath: instancePath + '/spec/grants',
+                  schemaPath: '#/properties/spec/properties/grants/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key22 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err187];
+                } else {
+                  vErrors.push(err187);
+                }
+                errors++;
+              }
+            }
+            if (data76.nodeEgress !== undefined) {
+              if (typeof data76.nodeEgress !== 'boolean') {
+                const err188 = {
+                  instancePath: instancePath + '/spec/grants/nodeEgress',
+                  schemaPath: '#/properties/spec/properties/grants/properties/nodeEgress/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err188];
+                } else {
+                  vErrors.push(err188);
+                }
+                errors++;
+              }
+            }
+            if (data76.exposedServices !== undefined) {
+              if (typeof data76.exposedServices !== 'boolean') {
+                const err189 = {
+                  instancePath: instancePath + '/spec/grants/exposedServices',
+                  schemaPath: '#/properties/spec/properties/grants/properties/exposedServices/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err189];
+                } else {
+                  vErrors.push(err189);
+                }
+                errors++;
+              }
+            }
+            if (data76.sharedServices !== undefined) {
+              const data79 = data76.sharedServices;
+              if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
+                if (data79.namespaceSelector === undefined) {
+                  const err190 = {
+                    instancePath: instancePath + '/spec/grants/sharedServices',
+                    schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err190];
+                  } else {
+                    vErrors.push(err190);
+                  }
+                  errors++;
+                }
+                for (const key23 in data79) {
+                  if (!(key23 === 'namespaceSelector')) {
+                    const err191 = {
+                      instancePath: instancePath + '/spec/grants/sharedServices',
+                      schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key23 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err191];
+                    } else {
+                      vErrors.push(err191);
+                    }
+                    errors++;
+                  }
+                }
+                if (data79.namespaceSelector !== undefined) {
+                  const data80 = data79.namespaceSelector;
+                  if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
+                    for (const key24 in data80) {
+                      if (!(key24 === 'matchLabels' || key24 === 'matchExpressions')) {
+                        const err192 = {
+                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key24 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err192];
+                        } else {
+                          vErrors.push(err192);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data80.matchLabels !== undefined) {
+                      const data81 = data80.matchLabels;
+                      if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
+                        if (Object.keys(data81).length > 32) {
+                          const err193 = {
+                            instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err193];
+                          } else {
+                            vErrors.push(err193);
+                          }
+                          errors++;
+                        }
+                        for (const key25 in data81) {
+                          const data82 = data81[key25];
+                          if (typeof data82 === 'string') {
+                            if (data82.length > 63) {
+                              const err194 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
+                                  key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err194];
+                              } else {
+                                vErrors.push(err194);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err195 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
+                                key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err195];
+                            } else {
+                              vErrors.push(err195);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err196 = {
+                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err196];
+                        } else {
+                          vErrors.push(err196);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data80.matchExpressions !== undefined) {
+                      const data83 = data80.matchExpressions;
+                      if (Array.isArray(data83)) {
+                        if (data83.length > 16) {
+                          const err197 = {
+                            instancePath:
+                              instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err197];
+                          } else {
+                            vErrors.push(err197);
+                          }
+                          errors++;
+                        }
+                        const len11 = data83.length;
+                        for (let i12 = 0; i12 < len11; i12++) {
+                          const data84 = data83[i12];
+                          if (data84 && typeof data84 == 'object' && !Array.isArray(data84)) {
+                            if (data84.key === undefined) {
+                              const err198 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                  i12,
+                                schemaPath:
+                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err198];
+                              } else {
+                                vErrors.push(err198);
+                              }
+                              errors++;
+                            }
+                            if (data84.operator === undefined) {
+                              const err199 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                  i12,
+                                schemaPath:
+                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err199];
+                              } else {
+                                vErrors.push(err199);
+                              }
+                              errors++;
+                            }
+                            for (const key26 in data84) {
+                              if (!(key26 === 'key' || key26 === 'operator' || key26 === 'values')) {
+                                const err200 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                    i12,
+                                  schemaPath:
+                                    '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key26 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err200];
+                                } else {
+                                  vErrors.push(err200);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data84.key !== undefined) {
+                              const data85 = data84.key;
+                              if (typeof data85 === 'string') {
+                                if (data85.length > 317) {
+                                  const err201 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                      i12 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err201];
+                                  } else {
+                                    vErrors.push(err201);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err202 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                    i12 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err202];
+                                } else {
+                                  vErrors.push(err202);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data84.operator !== undefined) {
+                              const data86 = data84.operator;
+                              if (typeof data86 !== 'string') {
+                                const err203 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                    i12 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err203];
+                                } else {
+                                  vErrors.push(err203);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data86 === 'In' ||
+                                  data86 === 'NotIn' ||
+                                  data86 === 'Exists' ||
+                                  data86 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err204 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                    i12 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema15.properties.spec.properties.grants.properties.sharedServices.properties
+                                        .namespaceSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err204];
+                                } else {
+                                  vErrors.push(err204);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data84.values !== undefined) {
+                              const data87 = data84.values;
+                              if (Array.isArray(data87)) {
+                                if (data87.length > 32) {
+                                  const err205 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                      i12 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err205];
+                                  } else {
+                                    vErrors.push(err205);
+                                  }
+                                  errors++;
+                                }
+                                const len12 = data87.length;
+                                for (let i13 = 0; i13 < len12; i13++) {
+                                  const data88 = data87[i13];
+                                  if (typeof data88 === 'string') {
+                                    if (data88.length > 63) {
+                                      const err206 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                          i12 +
+                                          '/values/' +
+                                          i13,
+                                        schemaPath:
+                                          '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err206];
+                                      } else {
+                                        vErrors.push(err206);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err207 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                        i12 +
+                                        '/values/' +
+                                        i13,
+                                      schemaPath:
+                                        '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err207];
+                                    } else {
+                                      vErrors.push(err207);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err208 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
+                                    i12 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err208];
+                                } else {
+                                  vErrors.push(err208);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err209 = {
+                              instancePath:
+                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i12,
+                              schemaPath:
+                                '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err209];
+                            } else {
+                              vErrors.push(err209);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err210 = {
+                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err210];
+                        } else {
+                          vErrors.push(err210);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err211 = {
+                      instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err211];
+                    } else {
+                      vErrors.push(err211);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err212 = {
+                  instancePath: instancePath + '/spec/grants/sharedServices',
+                  schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err212];
+                } else {
+                  vErrors.push(err212);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err213 = {
+              instancePath: instancePath + '/spec/grants',
+              schemaPath: '#/properties/spec/properties/grants/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err213];
+            } else {
+              vErrors.push(err213);
             }
             errors++;
           }
         }
       } else {
-        const err178 = {
+        const err214 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -12746,17 +14524,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err178];
+          vErrors = [err214];
         } else {
-          vErrors.push(err178);
+          vErrors.push(err214);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data72 = data.status;
-      if (!(data72 && typeof data72 == 'object' && !Array.isArray(data72))) {
-        const err179 = {
+      const data89 = data.status;
+      if (!(data89 && typeof data89 == 'object' && !Array.isArray(data89))) {
+        const err215 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -12764,15 +14542,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err179];
+          vErrors = [err215];
         } else {
-          vErrors.push(err179);
+          vErrors.push(err215);
         }
         errors++;
       }
     }
   } else {
-    const err180 = {
+    const err216 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -12780,9 +14558,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err180];
+      vErrors = [err216];
     } else {
-      vErrors.push(err180);
+      vErrors.push(err216);
     }
     errors++;
   }
@@ -12839,7 +14617,7 @@ const schema16 = {
               priority: { type: 'integer', minimum: 0, maximum: 1000 },
               prefixLength: { type: 'integer', minimum: 8, maximum: 29 },
               cidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
-              egress: { type: 'string', enum: ['Gateway', 'None'] },
+              egress: { type: 'string', enum: ['Gateway', 'Nodes', 'None'] },
               allowFrom: { type: 'array', maxItems: 16, items: { type: 'string', maxLength: 63 } },
             },
             required: ['name'],
@@ -12916,6 +14694,8 @@ const schema16 = {
           required: [],
           additionalProperties: false,
         },
+        exposedServices: { type: 'array', maxItems: 16, uniqueItems: true, items: { type: 'string', maxLength: 63 } },
+        sharedServices: { type: 'array', maxItems: 16, uniqueItems: true, items: { type: 'string', maxLength: 63 } },
       },
       required: [],
       additionalProperties: false,
@@ -13018,7 +14798,16 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
       const data3 = data.spec;
       if (data3 && typeof data3 == 'object' && !Array.isArray(data3)) {
         for (const key1 in data3) {
-          if (!(key1 === 'subnets' || key1 === 'routes' || key1 === 'peers' || key1 === 'allocated')) {
+          if (
+            !(
+              key1 === 'subnets' ||
+              key1 === 'routes' ||
+              key1 === 'peers' ||
+              key1 === 'allocated' ||
+              key1 === 'exposedServices' ||
+              key1 === 'sharedServices'
+            )
+          ) {
             const err5 = {
               instancePath: instancePath + '/spec',
               schemaPath: '#/properties/spec/additionalProperties',
@@ -13783,7 +15572,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     errors++;
                   }
-                  if (!(data20 === 'Gateway' || data20 === 'None')) {
+                  if (!(data20 === 'Gateway' || data20 === 'Nodes' || data20 === 'None')) {
                     const err44 = {
                       instancePath: instancePath + '/spec/subnets/' + i0 + '/egress',
                       schemaPath: '#/properties/spec/properties/subnets/items/properties/egress/enum',
@@ -15034,8 +16823,204 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.exposedServices !== undefined) {
+          const data49 = data3.exposedServices;
+          if (Array.isArray(data49)) {
+            if (data49.length > 16) {
+              const err116 = {
+                instancePath: instancePath + '/spec/exposedServices',
+                schemaPath: '#/properties/spec/properties/exposedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err116];
+              } else {
+                vErrors.push(err116);
+              }
+              errors++;
+            }
+            const len13 = data49.length;
+            for (let i14 = 0; i14 < len13; i14++) {
+              const data50 = data49[i14];
+              if (typeof data50 === 'string') {
+                if (data50.length > 63) {
+                  const err117 = {
+                    instancePath: instancePath + '/spec/exposedServices/' + i14,
+                    schemaPath: '#/properties/spec/properties/exposedServices/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err117];
+                  } else {
+                    vErrors.push(err117);
+                  }
+                  errors++;
+                }
+              } else {
+                const err118 = {
+                  instancePath: instancePath + '/spec/exposedServices/' + i14,
+                  schemaPath: '#/properties/spec/properties/exposedServices/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err118];
+                } else {
+                  vErrors.push(err118);
+                }
+                errors++;
+              }
+            }
+            let i15 = data49.length;
+            let j1;
+            if (i15 > 1) {
+              const indices1 = {};
+              for (; i15--; ) {
+                const item1 = data49[i15];
+                if (typeof item1 !== 'string') {
+                  continue;
+                }
+                if (typeof indices1[item1] == 'number') {
+                  j1 = indices1[item1];
+                  const err119 = {
+                    instancePath: instancePath + '/spec/exposedServices',
+                    schemaPath: '#/properties/spec/properties/exposedServices/uniqueItems',
+                    keyword: 'uniqueItems',
+                    params: { i: i15, j: j1 },
+                    message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i15 + ' are identical)',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err119];
+                  } else {
+                    vErrors.push(err119);
+                  }
+                  errors++;
+                  break;
+                }
+                indices1[item1] = i15;
+              }
+            }
+          } else {
+            const err120 = {
+              instancePath: instancePath + '/spec/exposedServices',
+              schemaPath: '#/properties/spec/properties/exposedServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err120];
+            } else {
+              vErrors.push(err120);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServices !== undefined) {
+          const data51 = data3.sharedServices;
+          if (Array.isArray(data51)) {
+            if (data51.length > 16) {
+              const err121 = {
+                instancePath: instancePath + '/spec/sharedServices',
+                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err121];
+              } else {
+                vErrors.push(err121);
+              }
+              errors++;
+            }
+            const len14 = data51.length;
+            for (let i16 = 0; i16 < len14; i16++) {
+              const data52 = data51[i16];
+              if (typeof data52 === 'string') {
+                if (data52.length > 63) {
+                  const err122 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i16,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err122];
+                  } else {
+                    vErrors.push(err122);
+                  }
+                  errors++;
+                }
+              } else {
+                const err123 = {
+                  instancePath: instancePath + '/spec/sharedServices/' + i16,
+                  schemaPath: '#/properties/spec/properties/sharedServices/items/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err123];
+                } else {
+                  vErrors.push(err123);
+                }
+                errors++;
+              }
+            }
+            let i17 = data51.length;
+            let j2;
+            if (i17 > 1) {
+              const indices2 = {};
+              for (; i17--; ) {
+                const item2 = data51[i17];
+                if (typeof item2 !== 'string') {
+                  continue;
+                }
+                if (typeof indices2[item2] == 'number') {
+                  j2 = indices2[item2];
+                  const err124 = {
+                    instancePath: instancePath + '/spec/sharedServices',
+                    schemaPath: '#/properties/spec/properties/sharedServices/uniqueItems',
+                    keyword: 'uniqueItems',
+                    params: { i: i17, j: j2 },
+                    message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i17 + ' are identical)',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err124];
+                  } else {
+                    vErrors.push(err124);
+                  }
+                  errors++;
+                  break;
+                }
+                indices2[item2] = i17;
+              }
+            }
+          } else {
+            const err125 = {
+              instancePath: instancePath + '/spec/sharedServices',
+              schemaPath: '#/properties/spec/properties/sharedServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err125];
+            } else {
+              vErrors.push(err125);
+            }
+            errors++;
+          }
+        }
       } else {
-        const err116 = {
+        const err126 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -15043,17 +17028,17 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err116];
+          vErrors = [err126];
         } else {
-          vErrors.push(err116);
+          vErrors.push(err126);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data49 = data.status;
-      if (!(data49 && typeof data49 == 'object' && !Array.isArray(data49))) {
-        const err117 = {
+      const data53 = data.status;
+      if (!(data53 && typeof data53 == 'object' && !Array.isArray(data53))) {
+        const err127 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -15061,15 +17046,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err117];
+          vErrors = [err127];
         } else {
-          vErrors.push(err117);
+          vErrors.push(err127);
         }
         errors++;
       }
     }
   } else {
-    const err118 = {
+    const err128 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -15077,9 +17062,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err118];
+      vErrors = [err128];
     } else {
-      vErrors.push(err118);
+      vErrors.push(err128);
     }
     errors++;
   }
@@ -17089,8 +19074,9 @@ const schema18 = {
               items: { type: 'string', maxLength: 64 },
             },
             bfd: { type: 'string', enum: ['Enabled', 'Disabled'] },
+            nodeAddress: { type: 'boolean' },
           },
-          required: ['subnet', 'bfd'],
+          required: ['bfd'],
           additionalProperties: false,
         },
         floatingAddresses: { type: 'string', enum: ['Centralized', 'Distributed'] },
@@ -17438,13 +19424,13 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
         if (data3.external !== undefined) {
           const data6 = data3.external;
           if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
-            if (data6.subnet === undefined) {
+            if (data6.bfd === undefined) {
               const err16 = {
                 instancePath: instancePath + '/spec/external',
                 schemaPath: '#/properties/spec/properties/external/required',
                 keyword: 'required',
-                params: { missingProperty: 'subnet' },
-                message: "must have required property '" + 'subnet' + "'",
+                params: { missingProperty: 'bfd' },
+                message: "must have required property '" + 'bfd' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err16];
@@ -17453,24 +19439,17 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data6.bfd === undefined) {
-              const err17 = {
-                instancePath: instancePath + '/spec/external',
-                schemaPath: '#/properties/spec/properties/external/required',
-                keyword: 'required',
-                params: { missingProperty: 'bfd' },
-                message: "must have required property '" + 'bfd' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err17];
-              } else {
-                vErrors.push(err17);
-              }
-              errors++;
-            }
             for (const key2 in data6) {
-              if (!(key2 === 'subnet' || key2 === 'addresses' || key2 === 'nextHops' || key2 === 'bfd')) {
-                const err18 = {
+              if (
+                !(
+                  key2 === 'subnet' ||
+                  key2 === 'addresses' ||
+                  key2 === 'nextHops' ||
+                  key2 === 'bfd' ||
+                  key2 === 'nodeAddress'
+                )
+              ) {
+                const err17 = {
                   instancePath: instancePath + '/spec/external',
                   schemaPath: '#/properties/spec/properties/external/additionalProperties',
                   keyword: 'additionalProperties',
@@ -17478,9 +19457,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err18];
+                  vErrors = [err17];
                 } else {
-                  vErrors.push(err18);
+                  vErrors.push(err17);
                 }
                 errors++;
               }
@@ -17489,7 +19468,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
               const data7 = data6.subnet;
               if (typeof data7 === 'string') {
                 if (data7.length > 63) {
-                  const err19 = {
+                  const err18 = {
                     instancePath: instancePath + '/spec/external/subnet',
                     schemaPath: '#/properties/spec/properties/external/properties/subnet/maxLength',
                     keyword: 'maxLength',
@@ -17497,14 +19476,14 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 63 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err19];
+                    vErrors = [err18];
                   } else {
-                    vErrors.push(err19);
+                    vErrors.push(err18);
                   }
                   errors++;
                 }
               } else {
-                const err20 = {
+                const err19 = {
                   instancePath: instancePath + '/spec/external/subnet',
                   schemaPath: '#/properties/spec/properties/external/properties/subnet/type',
                   keyword: 'type',
@@ -17512,9 +19491,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err20];
+                  vErrors = [err19];
                 } else {
-                  vErrors.push(err20);
+                  vErrors.push(err19);
                 }
                 errors++;
               }
@@ -17523,12 +19502,27 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
               const data8 = data6.addresses;
               if (Array.isArray(data8)) {
                 if (data8.length > 8) {
-                  const err21 = {
+                  const err20 = {
                     instancePath: instancePath + '/spec/external/addresses',
                     schemaPath: '#/properties/spec/properties/external/properties/addresses/maxItems',
                     keyword: 'maxItems',
                     params: { limit: 8 },
                     message: 'must NOT have more than 8 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err20];
+                  } else {
+                    vErrors.push(err20);
+                  }
+                  errors++;
+                }
+                if (data8.length < 1) {
+                  const err21 = {
+                    instancePath: instancePath + '/spec/external/addresses',
+                    schemaPath: '#/properties/spec/properties/external/properties/addresses/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err21];
@@ -17537,27 +19531,12 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data8.length < 1) {
-                  const err22 = {
-                    instancePath: instancePath + '/spec/external/addresses',
-                    schemaPath: '#/properties/spec/properties/external/properties/addresses/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err22];
-                  } else {
-                    vErrors.push(err22);
-                  }
-                  errors++;
-                }
                 const len0 = data8.length;
                 for (let i0 = 0; i0 < len0; i0++) {
                   const data9 = data8[i0];
                   if (typeof data9 === 'string') {
                     if (data9.length > 64) {
-                      const err23 = {
+                      const err22 = {
                         instancePath: instancePath + '/spec/external/addresses/' + i0,
                         schemaPath: '#/properties/spec/properties/external/properties/addresses/items/maxLength',
                         keyword: 'maxLength',
@@ -17565,14 +19544,14 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err23];
+                        vErrors = [err22];
                       } else {
-                        vErrors.push(err23);
+                        vErrors.push(err22);
                       }
                       errors++;
                     }
                   } else {
-                    const err24 = {
+                    const err23 = {
                       instancePath: instancePath + '/spec/external/addresses/' + i0,
                       schemaPath: '#/properties/spec/properties/external/properties/addresses/items/type',
                       keyword: 'type',
@@ -17580,15 +19559,15 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err24];
+                      vErrors = [err23];
                     } else {
-                      vErrors.push(err24);
+                      vErrors.push(err23);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err25 = {
+                const err24 = {
                   instancePath: instancePath + '/spec/external/addresses',
                   schemaPath: '#/properties/spec/properties/external/properties/addresses/type',
                   keyword: 'type',
@@ -17596,9 +19575,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err25];
+                  vErrors = [err24];
                 } else {
-                  vErrors.push(err25);
+                  vErrors.push(err24);
                 }
                 errors++;
               }
@@ -17607,12 +19586,27 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
               const data10 = data6.nextHops;
               if (Array.isArray(data10)) {
                 if (data10.length > 8) {
-                  const err26 = {
+                  const err25 = {
                     instancePath: instancePath + '/spec/external/nextHops',
                     schemaPath: '#/properties/spec/properties/external/properties/nextHops/maxItems',
                     keyword: 'maxItems',
                     params: { limit: 8 },
                     message: 'must NOT have more than 8 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err25];
+                  } else {
+                    vErrors.push(err25);
+                  }
+                  errors++;
+                }
+                if (data10.length < 1) {
+                  const err26 = {
+                    instancePath: instancePath + '/spec/external/nextHops',
+                    schemaPath: '#/properties/spec/properties/external/properties/nextHops/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err26];
@@ -17621,27 +19615,12 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data10.length < 1) {
-                  const err27 = {
-                    instancePath: instancePath + '/spec/external/nextHops',
-                    schemaPath: '#/properties/spec/properties/external/properties/nextHops/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err27];
-                  } else {
-                    vErrors.push(err27);
-                  }
-                  errors++;
-                }
                 const len1 = data10.length;
                 for (let i1 = 0; i1 < len1; i1++) {
                   const data11 = data10[i1];
                   if (typeof data11 === 'string') {
                     if (data11.length > 64) {
-                      const err28 = {
+                      const err27 = {
                         instancePath: instancePath + '/spec/external/nextHops/' + i1,
                         schemaPath: '#/properties/spec/properties/external/properties/nextHops/items/maxLength',
                         keyword: 'maxLength',
@@ -17649,14 +19628,14 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err28];
+                        vErrors = [err27];
                       } else {
-                        vErrors.push(err28);
+                        vErrors.push(err27);
                       }
                       errors++;
                     }
                   } else {
-                    const err29 = {
+                    const err28 = {
                       instancePath: instancePath + '/spec/external/nextHops/' + i1,
                       schemaPath: '#/properties/spec/properties/external/properties/nextHops/items/type',
                       keyword: 'type',
@@ -17664,9 +19643,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err29];
+                      vErrors = [err28];
                     } else {
-                      vErrors.push(err29);
+                      vErrors.push(err28);
                     }
                     errors++;
                   }
@@ -17682,7 +19661,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err30 = {
+                      const err29 = {
                         instancePath: instancePath + '/spec/external/nextHops',
                         schemaPath: '#/properties/spec/properties/external/properties/nextHops/uniqueItems',
                         keyword: 'uniqueItems',
@@ -17690,9 +19669,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i2 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err30];
+                        vErrors = [err29];
                       } else {
-                        vErrors.push(err30);
+                        vErrors.push(err29);
                       }
                       errors++;
                       break;
@@ -17701,12 +19680,30 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err31 = {
+                const err30 = {
                   instancePath: instancePath + '/spec/external/nextHops',
                   schemaPath: '#/properties/spec/properties/external/properties/nextHops/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err30];
+                } else {
+                  vErrors.push(err30);
+                }
+                errors++;
+              }
+            }
+            if (data6.bfd !== undefined) {
+              const data12 = data6.bfd;
+              if (typeof data12 !== 'string') {
+                const err31 = {
+                  instancePath: instancePath + '/spec/external/bfd',
+                  schemaPath: '#/properties/spec/properties/external/properties/bfd/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err31];
@@ -17715,16 +19712,13 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data6.bfd !== undefined) {
-              const data12 = data6.bfd;
-              if (typeof data12 !== 'string') {
+              if (!(data12 === 'Enabled' || data12 === 'Disabled')) {
                 const err32 = {
                   instancePath: instancePath + '/spec/external/bfd',
-                  schemaPath: '#/properties/spec/properties/external/properties/bfd/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  schemaPath: '#/properties/spec/properties/external/properties/bfd/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema18.properties.spec.properties.external.properties.bfd.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err32];
@@ -17733,13 +19727,15 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data12 === 'Enabled' || data12 === 'Disabled')) {
+            }
+            if (data6.nodeAddress !== undefined) {
+              if (typeof data6.nodeAddress !== 'boolean') {
                 const err33 = {
-                  instancePath: instancePath + '/spec/external/bfd',
-                  schemaPath: '#/properties/spec/properties/external/properties/bfd/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema18.properties.spec.properties.external.properties.bfd.enum },
-                  message: 'must be equal to one of the allowed values',
+                  instancePath: instancePath + '/spec/external/nodeAddress',
+                  schemaPath: '#/properties/spec/properties/external/properties/nodeAddress/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
                 };
                 if (vErrors === null) {
                   vErrors = [err33];
@@ -17766,8 +19762,8 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
           }
         }
         if (data3.floatingAddresses !== undefined) {
-          const data13 = data3.floatingAddresses;
-          if (typeof data13 !== 'string') {
+          const data14 = data3.floatingAddresses;
+          if (typeof data14 !== 'string') {
             const err35 = {
               instancePath: instancePath + '/spec/floatingAddresses',
               schemaPath: '#/properties/spec/properties/floatingAddresses/type',
@@ -17782,7 +19778,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data13 === 'Centralized' || data13 === 'Distributed')) {
+          if (!(data14 === 'Centralized' || data14 === 'Distributed')) {
             const err36 = {
               instancePath: instancePath + '/spec/floatingAddresses',
               schemaPath: '#/properties/spec/properties/floatingAddresses/enum',
@@ -17799,9 +19795,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
           }
         }
         if (data3.placement !== undefined) {
-          const data14 = data3.placement;
-          if (data14 && typeof data14 == 'object' && !Array.isArray(data14)) {
-            if (data14.replicas === undefined) {
+          const data15 = data3.placement;
+          if (data15 && typeof data15 == 'object' && !Array.isArray(data15)) {
+            if (data15.replicas === undefined) {
               const err37 = {
                 instancePath: instancePath + '/spec/placement',
                 schemaPath: '#/properties/spec/properties/placement/required',
@@ -17816,7 +19812,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key3 in data14) {
+            for (const key3 in data15) {
               if (
                 !(key3 === 'nodeSelector' || key3 === 'replicas' || key3 === 'preferredNodes' || key3 === 'failback')
               ) {
@@ -17835,10 +19831,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data14.nodeSelector !== undefined) {
-              const data15 = data14.nodeSelector;
-              if (data15 && typeof data15 == 'object' && !Array.isArray(data15)) {
-                for (const key4 in data15) {
+            if (data15.nodeSelector !== undefined) {
+              const data16 = data15.nodeSelector;
+              if (data16 && typeof data16 == 'object' && !Array.isArray(data16)) {
+                for (const key4 in data16) {
                   if (!(key4 === 'matchLabels' || key4 === 'matchExpressions')) {
                     const err39 = {
                       instancePath: instancePath + '/spec/placement/nodeSelector',
@@ -17855,10 +19851,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data15.matchLabels !== undefined) {
-                  const data16 = data15.matchLabels;
-                  if (data16 && typeof data16 == 'object' && !Array.isArray(data16)) {
-                    if (Object.keys(data16).length > 32) {
+                if (data16.matchLabels !== undefined) {
+                  const data17 = data16.matchLabels;
+                  if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
+                    if (Object.keys(data17).length > 32) {
                       const err40 = {
                         instancePath: instancePath + '/spec/placement/nodeSelector/matchLabels',
                         schemaPath:
@@ -17874,10 +19870,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    for (const key5 in data16) {
-                      const data17 = data16[key5];
-                      if (typeof data17 === 'string') {
-                        if (data17.length > 63) {
+                    for (const key5 in data17) {
+                      const data18 = data17[key5];
+                      if (typeof data18 === 'string') {
+                        if (data18.length > 63) {
                           const err41 = {
                             instancePath:
                               instancePath +
@@ -17933,10 +19929,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data15.matchExpressions !== undefined) {
-                  const data18 = data15.matchExpressions;
-                  if (Array.isArray(data18)) {
-                    if (data18.length > 16) {
+                if (data16.matchExpressions !== undefined) {
+                  const data19 = data16.matchExpressions;
+                  if (Array.isArray(data19)) {
+                    if (data19.length > 16) {
                       const err44 = {
                         instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions',
                         schemaPath:
@@ -17952,11 +19948,11 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len2 = data18.length;
+                    const len2 = data19.length;
                     for (let i3 = 0; i3 < len2; i3++) {
-                      const data19 = data18[i3];
-                      if (data19 && typeof data19 == 'object' && !Array.isArray(data19)) {
-                        if (data19.key === undefined) {
+                      const data20 = data19[i3];
+                      if (data20 && typeof data20 == 'object' && !Array.isArray(data20)) {
+                        if (data20.key === undefined) {
                           const err45 = {
                             instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i3,
                             schemaPath:
@@ -17972,7 +19968,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        if (data19.operator === undefined) {
+                        if (data20.operator === undefined) {
                           const err46 = {
                             instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i3,
                             schemaPath:
@@ -17988,7 +19984,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        for (const key6 in data19) {
+                        for (const key6 in data20) {
                           if (!(key6 === 'key' || key6 === 'operator' || key6 === 'values')) {
                             const err47 = {
                               instancePath: instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i3,
@@ -18006,10 +20002,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data19.key !== undefined) {
-                          const data20 = data19.key;
-                          if (typeof data20 === 'string') {
-                            if (data20.length > 317) {
+                        if (data20.key !== undefined) {
+                          const data21 = data20.key;
+                          if (typeof data21 === 'string') {
+                            if (data21.length > 317) {
                               const err48 = {
                                 instancePath:
                                   instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i3 + '/key',
@@ -18044,9 +20040,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data19.operator !== undefined) {
-                          const data21 = data19.operator;
-                          if (typeof data21 !== 'string') {
+                        if (data20.operator !== undefined) {
+                          const data22 = data20.operator;
+                          if (typeof data22 !== 'string') {
                             const err50 = {
                               instancePath:
                                 instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i3 + '/operator',
@@ -18064,7 +20060,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                           if (
-                            !(data21 === 'In' || data21 === 'NotIn' || data21 === 'Exists' || data21 === 'DoesNotExist')
+                            !(data22 === 'In' || data22 === 'NotIn' || data22 === 'Exists' || data22 === 'DoesNotExist')
                           ) {
                             const err51 = {
                               instancePath:
@@ -18087,10 +20083,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data19.values !== undefined) {
-                          const data22 = data19.values;
-                          if (Array.isArray(data22)) {
-                            if (data22.length > 32) {
+                        if (data20.values !== undefined) {
+                          const data23 = data20.values;
+                          if (Array.isArray(data23)) {
+                            if (data23.length > 32) {
                               const err52 = {
                                 instancePath:
                                   instancePath + '/spec/placement/nodeSelector/matchExpressions/' + i3 + '/values',
@@ -18107,11 +20103,11 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                               }
                               errors++;
                             }
-                            const len3 = data22.length;
+                            const len3 = data23.length;
                             for (let i4 = 0; i4 < len3; i4++) {
-                              const data23 = data22[i4];
-                              if (typeof data23 === 'string') {
-                                if (data23.length > 63) {
+                              const data24 = data23[i4];
+                              if (typeof data24 === 'string') {
+                                if (data24.length > 63) {
                                   const err53 = {
                                     instancePath:
                                       instancePath +
@@ -18222,9 +20218,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data14.replicas !== undefined) {
-              const data24 = data14.replicas;
-              if (!(typeof data24 == 'number' && !(data24 % 1) && !isNaN(data24) && isFinite(data24))) {
+            if (data15.replicas !== undefined) {
+              const data25 = data15.replicas;
+              if (!(typeof data25 == 'number' && !(data25 % 1) && !isNaN(data25) && isFinite(data25))) {
                 const err59 = {
                   instancePath: instancePath + '/spec/placement/replicas',
                   schemaPath: '#/properties/spec/properties/placement/properties/replicas/type',
@@ -18239,8 +20235,8 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (typeof data24 == 'number' && isFinite(data24)) {
-                if (data24 > 5 || isNaN(data24)) {
+              if (typeof data25 == 'number' && isFinite(data25)) {
+                if (data25 > 5 || isNaN(data25)) {
                   const err60 = {
                     instancePath: instancePath + '/spec/placement/replicas',
                     schemaPath: '#/properties/spec/properties/placement/properties/replicas/maximum',
@@ -18255,7 +20251,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data24 < 1 || isNaN(data24)) {
+                if (data25 < 1 || isNaN(data25)) {
                   const err61 = {
                     instancePath: instancePath + '/spec/placement/replicas',
                     schemaPath: '#/properties/spec/properties/placement/properties/replicas/minimum',
@@ -18272,10 +20268,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 }
               }
             }
-            if (data14.preferredNodes !== undefined) {
-              const data25 = data14.preferredNodes;
-              if (Array.isArray(data25)) {
-                if (data25.length > 5) {
+            if (data15.preferredNodes !== undefined) {
+              const data26 = data15.preferredNodes;
+              if (Array.isArray(data26)) {
+                if (data26.length > 5) {
                   const err62 = {
                     instancePath: instancePath + '/spec/placement/preferredNodes',
                     schemaPath: '#/properties/spec/properties/placement/properties/preferredNodes/maxItems',
@@ -18290,11 +20286,11 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                const len4 = data25.length;
+                const len4 = data26.length;
                 for (let i5 = 0; i5 < len4; i5++) {
-                  const data26 = data25[i5];
-                  if (typeof data26 === 'string') {
-                    if (data26.length > 253) {
+                  const data27 = data26[i5];
+                  if (typeof data27 === 'string') {
+                    if (data27.length > 253) {
                       const err63 = {
                         instancePath: instancePath + '/spec/placement/preferredNodes/' + i5,
                         schemaPath: '#/properties/spec/properties/placement/properties/preferredNodes/items/maxLength',
@@ -18341,9 +20337,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data14.failback !== undefined) {
-              const data27 = data14.failback;
-              if (typeof data27 !== 'string') {
+            if (data15.failback !== undefined) {
+              const data28 = data15.failback;
+              if (typeof data28 !== 'string') {
                 const err66 = {
                   instancePath: instancePath + '/spec/placement/failback',
                   schemaPath: '#/properties/spec/properties/placement/properties/failback/type',
@@ -18358,7 +20354,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data27 === 'Always' || data27 === 'Never')) {
+              if (!(data28 === 'Always' || data28 === 'Never')) {
                 const err67 = {
                   instancePath: instancePath + '/spec/placement/failback',
                   schemaPath: '#/properties/spec/properties/placement/properties/failback/enum',
@@ -18391,9 +20387,9 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
           }
         }
         if (data3.qos !== undefined) {
-          const data28 = data3.qos;
-          if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
-            for (const key7 in data28) {
+          const data29 = data3.qos;
+          if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
+            for (const key7 in data29) {
               if (!(key7 === 'ingress' || key7 === 'egress')) {
                 const err69 = {
                   instancePath: instancePath + '/spec/qos',
@@ -18410,10 +20406,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data28.ingress !== undefined) {
-              const data29 = data28.ingress;
-              if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
-                if (data29.rate === undefined) {
+            if (data29.ingress !== undefined) {
+              const data30 = data29.ingress;
+              if (data30 && typeof data30 == 'object' && !Array.isArray(data30)) {
+                if (data30.rate === undefined) {
                   const err70 = {
                     instancePath: instancePath + '/spec/qos/ingress',
                     schemaPath: '#/properties/spec/properties/qos/properties/ingress/required',
@@ -18428,7 +20424,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key8 in data29) {
+                for (const key8 in data30) {
                   if (!(key8 === 'rate' || key8 === 'burst')) {
                     const err71 = {
                       instancePath: instancePath + '/spec/qos/ingress',
@@ -18445,10 +20441,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data29.rate !== undefined) {
-                  const data30 = data29.rate;
-                  if (typeof data30 === 'string') {
-                    if (data30.length > 32) {
+                if (data30.rate !== undefined) {
+                  const data31 = data30.rate;
+                  if (typeof data31 === 'string') {
+                    if (data31.length > 32) {
                       const err72 = {
                         instancePath: instancePath + '/spec/qos/ingress/rate',
                         schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/rate/maxLength',
@@ -18479,10 +20475,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data29.burst !== undefined) {
-                  const data31 = data29.burst;
-                  if (typeof data31 === 'string') {
-                    if (data31.length > 32) {
+                if (data30.burst !== undefined) {
+                  const data32 = data30.burst;
+                  if (typeof data32 === 'string') {
+                    if (data32.length > 32) {
                       const err74 = {
                         instancePath: instancePath + '/spec/qos/ingress/burst',
                         schemaPath: '#/properties/spec/properties/qos/properties/ingress/properties/burst/maxLength',
@@ -18529,10 +20525,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data28.egress !== undefined) {
-              const data32 = data28.egress;
-              if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
-                if (data32.rate === undefined) {
+            if (data29.egress !== undefined) {
+              const data33 = data29.egress;
+              if (data33 && typeof data33 == 'object' && !Array.isArray(data33)) {
+                if (data33.rate === undefined) {
                   const err77 = {
                     instancePath: instancePath + '/spec/qos/egress',
                     schemaPath: '#/properties/spec/properties/qos/properties/egress/required',
@@ -18547,7 +20543,7 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key9 in data32) {
+                for (const key9 in data33) {
                   if (!(key9 === 'rate' || key9 === 'burst')) {
                     const err78 = {
                       instancePath: instancePath + '/spec/qos/egress',
@@ -18564,10 +20560,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data32.rate !== undefined) {
-                  const data33 = data32.rate;
-                  if (typeof data33 === 'string') {
-                    if (data33.length > 32) {
+                if (data33.rate !== undefined) {
+                  const data34 = data33.rate;
+                  if (typeof data34 === 'string') {
+                    if (data34.length > 32) {
                       const err79 = {
                         instancePath: instancePath + '/spec/qos/egress/rate',
                         schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/rate/maxLength',
@@ -18598,10 +20594,10 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data32.burst !== undefined) {
-                  const data34 = data32.burst;
-                  if (typeof data34 === 'string') {
-                    if (data34.length > 32) {
+                if (data33.burst !== undefined) {
+                  const data35 = data33.burst;
+                  if (typeof data35 === 'string') {
+                    if (data35.length > 32) {
                       const err81 = {
                         instancePath: instancePath + '/spec/qos/egress/burst',
                         schemaPath: '#/properties/spec/properties/qos/properties/egress/properties/burst/maxLength',
@@ -18681,8 +20677,8 @@ function validate17(data, { instancePath = '', parentData, parentDataProperty, r
       }
     }
     if (data.status !== undefined) {
-      const data35 = data.status;
-      if (!(data35 && typeof data35 == 'object' && !Array.isArray(data35))) {
+      const data36 = data.status;
+      if (!(data36 && typeof data36 == 'object' && !Array.isArray(data36))) {
         const err86 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',

@@ -26,7 +26,7 @@ export const egressView: FeatureView<
     },
     Gateway(world, key) {
       const spec = world.get('Gateway', key)?.spec;
-      return [...idsOf('Vpc', [spec?.vpc]), ...idsOf('Subnet', [spec?.external.subnet])];
+      return [...idsOf('Vpc', [spec?.vpc]), ...idsOf('Subnet', [spec?.external.subnet || undefined])];
     },
   },
   page(cluster) {
@@ -47,7 +47,7 @@ function gatewayEntry({ metadata, spec, status }: Gateway): GatewayEntry {
   return {
     name: metadata.name,
     vpc: spec.vpc,
-    subnet: spec.external.subnet,
+    subnet: spec.external.subnet ?? '',
     priority: spec.priority,
     replicas: spec.placement?.replicas ?? 1,
     addresses: status?.addresses ?? [],

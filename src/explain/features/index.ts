@@ -16,6 +16,7 @@ import { podsView } from './pods.ts';
 import { policiesView } from './policies.ts';
 import { servicesView } from './services.ts';
 import { tenancyView } from './tenancy.ts';
+import { throughNodesView } from './through-nodes.ts';
 
 const views = [
   addressingView,
@@ -27,6 +28,7 @@ const views = [
   machinesView,
   tenancyView,
   servicesView,
+  throughNodesView,
   bgpView,
   clustersView,
   clustersetView,

@@ -19,6 +19,7 @@ import type { OvnTrace, Step } from './ovn-trace.ts';
 import type { Packet } from './packet.ts';
 import { aclsBehind, type Rows } from './rows.ts';
 import { type Decider, type Ending, onPort, podOfPort, type Story, trafficOf } from './story.ts';
+import { closedByNode, sharedPacket } from './through-nodes.ts';
 
 /** The answer to a question about a packet. */
 export type PacketAnswer = Required<Pick<InspectionStatus, 'answer' | 'verdict' | 'decidedBy' | 'hops'>>;
@@ -44,6 +45,31 @@ export function answerOf(
   };
 }
 
+/**
+ * The answer about a packet that starts in OVN. A packet to a shared Service passes OVN twice: in the client's Vpc, and in that of the Service.
+ * @param trace follows one packet through OVN
+ */
+export async function packetAnswer(
+  world: World<Inputs>,
+  namespace: string,
+  packet: Packet,
+  trace: (packet: Packet) => Promise<PacketAnswer>,
+): Promise<PacketAnswer> {
+  const first = await trace(packet);
+  const names = new Names(world, namespace);
+  const next = first.verdict === 'Left' ? sharedPacket(world, packet, names) : undefined;
+  if (!next) return first;
+  if ('verdict' in next)
+    return {
+      ...first,
+      verdict: next.verdict,
+      answer: next.text,
+      decidedBy: next.by.map(([kind, key]) => names.decider(kind, key)),
+    };
+  const second = await trace(next);
+  return { ...second, hops: [...first.hops, ...second.hops].slice(-64) };
+}
+
 function endingOf(story: Story): Ending {
   const { world, packet, trace, names } = story;
   const unplugged = [
@@ -61,6 +87,8 @@ function endingOf(story: Story): Ending {
   const beforeOverlay = hybridDrop(story);
   if (beforeOverlay) return beforeOverlay;
   if (trace.ending.kind !== 'output') return asksOutside(story) ? leftOutside(story, 'localnet') : dropReason(story);
+  const closed = closedByNode(story);
+  if (closed) return closed;
   const { port, type } = trace.ending;
   const sender = names.end(packet.from);
   const traffic = onPort(packet);
@@ -232,6 +260,7 @@ function placeOf({ rows, names }: Story, step: Step | undefined): Omit<Inspectio
   if (type === 'subnet') return place('Subnet', rest[0] ?? '');
   if (type === 'link') return place('Vpc', key, (vpc) => `link of ${vpc} to its nodes`);
   if (type === 'services') return place('Vpc', key, (vpc) => `link of the nodes into ${vpc}`);
+  if (type === 'gateway-link') return place('Gateway', key, (gateway) => `link of ${gateway} to its node`);
   if (type === 'vpc') return place('Vpc', key, (vpc) => `router of ${vpc}`);
   if (type === 'join') return place('Vpc', key, (vpc) => `nodes' network of ${vpc}`);
   if (type === 'peering')

@@ -16,11 +16,13 @@ import type { World } from '../../store/store.ts';
 import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { attachedVpcs } from '../../topology/addressing/join-network.ts';
 import { gatewayServing } from '../../topology/services/gateway-services.ts';
+import { exposingVpc } from '../../topology/services/offers-in-status.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { attachedVpcOf, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
 import { behindNodePort, type End, joinAddresses, podAt, sameFamily } from './ends.ts';
 import { forwardedPacket, gatewayPacket, type Packet } from './packet.ts';
 import type { Ending } from './story.ts';
+import { exposedPacket } from './through-nodes.ts';
 
 /** What one node does with the client's packet. */
 export interface Passage {
@@ -195,11 +197,16 @@ function passageAt(asking: Asking, node: string): Passage {
       'Dropped',
       'nodes do not serve this address for clients outside. Use the type NodePort or LoadBalancer',
     );
-  if (way === undefined || (way === 'drop' && service?.nodeReach))
-    return ending('Dropped', 'nodes forward nothing into a Vpc without nodeAttachment. Use a Gateway');
+  const exposing = service && world.derive(exposingVpc, key);
+  if (way === undefined || (way === 'drop' && service?.nodeReach && exposing === undefined))
+    return ending(
+      'Dropped',
+      'its Vpc has no nodeAttachment. List a Service in exposedServices of the Vpc or VpcClaim, or use a Gateway',
+    );
   const isInternalLocal = service?.internalLocal && isClusterIP;
   if (way === 'drop' || (isInternalLocal && !door.route?.local.some((each) => each.node === node)))
     return { ...ending('Dropped', 'its traffic policy is Local, and this node has no ready endpoint'), isIdle: true };
+  if (exposing !== undefined) return { node, outcome: exposedPacket(world, exposing, node, client, way) };
   const endpoints = way.to.some(({ address }) => service?.clusterIPs.includes(address)) ? door.route!.cluster : way.to;
   const here = door.route?.local.find((each) => each.node === node);
   const target = isInternalLocal && here ? here : endpoints[0]!;

@@ -14,6 +14,7 @@ import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { hostPortsAt, serviceWithNodePort } from '../../topology/services/node-doors.ts';
 import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
+import { sharedInDefaultVpc } from '../../topology/services/shared-services.ts';
 
 /** Something that sends or receives: an object of the cluster, or only an address. */
 export interface End {
@@ -98,6 +99,7 @@ export function serviceAt(
     if (![...clusterIPs, ...externalIPs].includes(address)) continue;
     // Vpcs without node attachment may use the Services' range for pods.
     const isUsed =
+      (clusterIPs.includes(address) && sharedInDefaultVpc(world, key)?.vpc === vpc) ||
       world.derive(serviceInVpcs, key).some((each) => each.vpc === vpc) ||
       world.derive(clusterServices, vpc).some((each) => each.key === key);
     if (!isUsed) continue;

@@ -9,11 +9,18 @@ import { ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { hybridVpc } from '../../model/hybrid/hybrid-overlay.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
-import { borderName, nodePortName, physicalPodsPortName, serviceLinkPortName } from '../../model/port-names.ts';
+import {
+  borderName,
+  linkPortName,
+  nodePortName,
+  physicalPodsPortName,
+  serviceLinkPortName,
+} from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
+import { linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import { physicalPortName } from '../../northbound/names.ts';
@@ -123,6 +130,31 @@ export function forwardedPacket(
   const { from, to, protocol, port } = connection;
   const entry = throughNode(world, vpc, { kind: 'Node', key: node, address: from.address }, to);
   if (isFinding(entry)) return entry;
+  const flow = flowOf({ ...entry, source: from.address }, to.address, protocol, port);
+  return { ...connection, vpc, node: world.get('IP', to.ip ?? '')?.bound?.node, flow };
+}
+
+/**
+ * What a node sends into a private Vpc for a client of an exposed or shared Service.
+ * @param link the link through which the packet enters
+ */
+export function relayedPacket(
+  world: World<Inputs>,
+  vpc: string,
+  node: string,
+  link: 'node' | 'service',
+  connection: Connection,
+): Packet {
+  const { from, to, protocol, port } = connection;
+  const macOfEnd = (end: 'node' | 'router'): string => macOf(parseAddress(linkEnds.ipv4[end])!);
+  const entry =
+    link === 'node'
+      ? { inport: linkPortName(vpc), sourceMac: macOfEnd('node'), destinationMac: macOfEnd('router') }
+      : {
+          inport: serviceLinkPortName(vpc, node),
+          sourceMac: world.derive(serviceLinkPorts, vpc).get(node)?.mac ?? macOfEnd('node'),
+          destinationMac: serviceLinkRouter.mac,
+        };
   const flow = flowOf({ ...entry, source: from.address }, to.address, protocol, port);
   return { ...connection, vpc, node: world.get('IP', to.ip ?? '')?.bound?.node, flow };
 }

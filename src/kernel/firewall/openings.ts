@@ -72,7 +72,7 @@ function vpcOpenings(hook: Hook, interfaces: readonly string[]): readonly Openin
     ...devices.map(
       (oif): Opening => ({ comment: `${prefix}replies to ${oif}`, oif, states: ['established', 'related'] }),
     ),
-    ...interfaces.map((oif): Opening => ({ comment: `${prefix}Services behind ${oif}`, oif, statuses: ['dnat'] })),
+    ...devices.map((oif): Opening => ({ comment: `${prefix}Services behind ${oif}`, oif, statuses: ['dnat'] })),
     // Endpoints outside of the Vpcs. Only the first packet has the mark, and the kernel confirms a connection when that one has passed.
     { comment: `${prefix}new connections to Services`, statuses: ['dnat'], mark: masqueradeMark },
     { comment: `${prefix}accepted connections to Services`, statuses: ['dnat', 'confirmed'] },

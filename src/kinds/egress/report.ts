@@ -6,7 +6,7 @@ import { familyName } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { sourceAddress } from '../../topology/egress/carriers.ts';
+import { visibleAddress } from '../../topology/egress/carriers.ts';
 import { type EgressWay, egressWay } from '../../topology/egress/egress-gateways.ts';
 import { carriersTrouble } from '../../topology/egress/gateway-health.ts';
 import { type PodCount, podsOfEgress } from '../../topology/egress/selected-pods.ts';
@@ -44,7 +44,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
 function addressesOf({ spec }: Inputs['Egress'], { carriers, gateways }: EgressWay): readonly string[] {
   if (spec.snat === 'Disabled') return [];
   const all = (carriers.length > 0 ? carriers : gateways).flatMap((gateway) =>
-    (['ipv4', 'ipv6'] as const).flatMap((family) => sourceAddress(gateway, family, spec.snatAddresses) ?? []),
+    (['ipv4', 'ipv6'] as const).flatMap((family) => visibleAddress(gateway, family, spec.snatAddresses) ?? []),
   );
   return [...new Set(all)];
 }

@@ -9,7 +9,7 @@ import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { remoteProberOf } from '../../topology/addressing/migration-probes.ts';
-import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
+import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 
 /** The ACL that admits the new node at the probed ports; no row at other times. */
 export function migrationProbeRows(
@@ -25,7 +25,8 @@ export function migrationProbeRows(
     .flatMap((text) => parseAddress(text) ?? [])
     .map((address) => `${ipOf(address.family)}.src == ${formatAddress(address)}`);
   if (sources.length === 0) return [];
-  const match = `outport == "${portOf(ip)}" && (${sources.join(' || ')}) && tcp.dst == {${prober.ports.join(', ')}}`;
+  const sourcePorts = world.derive(hasNodePorts, vpc) ? '' : ` && tcp.src >= ${firstProbeSourcePort}`;
+  const match = `outport == "${portOf(ip)}" && (${sources.join(' || ')}) && tcp.dst == {${prober.ports.join(', ')}}${sourcePorts}`;
   // On a switch with policies, OVN tracks the connections that `allow` admits. Any other switch stays stateless.
   const columns = { ...aclPlaces.own, direction: 'to-lport', match, action: 'allow' };
   return [row(context, 'ACL', `IP/${key}`, 'migration-probes', columns, podSwitchOf(context, world, ip.spec.subnet))];

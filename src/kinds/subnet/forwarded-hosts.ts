@@ -65,5 +65,6 @@ function gatewayRows(
   // Translated answers need no route back, and a route would let others in.
   const nat = (text: string): Row =>
     row(context, 'NAT', owner, `${key}/${text}`, { type: 'snat', external_ip: address, logical_ip: text }, router);
-  return [guard, ...leaving.map(nat)];
+  // A Gateway with the node's address has no External Subnet. Its link drops packets that were not translated.
+  return [...(way.nodeAddresses ? [] : [guard]), ...leaving.map(nat)];
 }

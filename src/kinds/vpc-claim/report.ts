@@ -10,6 +10,7 @@ import { isUndecided, partName } from '../../model/vpc-claims.ts';
 import type { World } from '../../store/store.ts';
 import { classNameOf, servingClaim } from '../../topology/addressing/claimed-namespaces.ts';
 import { podsInSubnets } from '../../topology/addressing/shares.ts';
+import { activeNodeAddresses } from '../../topology/egress/node-gateways.ts';
 import { misplacedVerdict, olderPodsVerdict } from '../../topology/misplaced-pods/eviction.ts';
 import { podsElsewhere } from '../../topology/misplaced-pods/misplaced-pods.ts';
 import { droppingNextHop } from '../../topology/peerings/dropping-hops.ts';
@@ -18,6 +19,7 @@ import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts'
 import { claimRefusal } from '../../topology/self-service/grants.ts';
 import { holdingsOf, isClaimUsed, remainingParts } from '../../topology/self-service/holdings.ts';
 import { classFinding, nameTaken } from '../../topology/self-service/requests.ts';
+import { offerFinding } from '../../topology/services/offered-services.ts';
 import type { Report } from '../kind.ts';
 import { inUse } from '../programmed.ts';
 
@@ -84,6 +86,9 @@ function partsVerdict(world: World<Inputs>, key: string): Verdict | undefined {
     if (reason === 'ReplacingPods' || reason === 'PodsMisplaced') return pending(`Waiting for ${kind} ${name}.`);
     if (hasTrait(reason, 'starting') || (kind === 'Vpc' && reason === 'NextHopUnreachable'))
       return pending(`Waiting for ${kind} ${name} (${reason}). If this stays, ask the network admin.`);
+    // The team itself has listed these Services, and can correct them.
+    const listed = kind === 'Vpc' ? offerFinding(world, name) : undefined;
+    if (listed) return { status: 'False', reason: listed.reason, message: listed.message };
     const entry = reasonEntry(reason);
     return {
       status,
@@ -147,7 +152,7 @@ function statusOf(world: World<Inputs>, claim: Claim): Report['status'] {
       const { ipv4, ipv6 } = world.get('Usage', subnet) ?? {};
       return { ...ranges, subnet, ipv4, ipv6 };
     }),
-    externalSubnet: gateway?.spec.external.subnet,
-    addresses: gateway?.held,
+    externalSubnet: gateway?.spec.external.subnet || undefined,
+    addresses: gateway?.spec.external.nodeAddress ? activeNodeAddresses(world, gateway.meta.name) : gateway?.held,
   };
 }

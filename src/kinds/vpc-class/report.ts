@@ -36,7 +36,7 @@ function references(world: World<Inputs>, { sharedVpc, gateway, allowFrom = [] }
   if (!configOf(world)) return noNetworkConfig;
   if (sharedVpc !== undefined && !world.get('Vpc', sharedVpc))
     return missing(`Vpc/${sharedVpc}`, `Vpc ${sharedVpc} (sharedVpc)`);
-  if (gateway && world.get('Subnet', gateway.external.subnet)?.spec.type !== 'External')
+  if (gateway?.external.subnet !== undefined && world.get('Subnet', gateway.external.subnet)?.spec.type !== 'External')
     return missing(
       `Subnet/${gateway.external.subnet}`,
       `External Subnet ${gateway.external.subnet} (gateway.external.subnet)`,
@@ -58,7 +58,7 @@ function ready(world: World<Inputs>, { meta, spec }: Inputs['VpcClass']): Verdic
       reason: 'Exhausted',
       message: `VpcClass ${meta.name} has no free /${full.prefixLength}. Add a network to spec.ranges.`,
     };
-  const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet);
+  const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet ?? '');
   const isUnlimited = outside && outside.spec.limits?.addressesPerNamespace === undefined;
   return verdict(
     'Ready',

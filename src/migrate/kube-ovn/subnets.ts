@@ -232,7 +232,7 @@ function overlayOf(
   else if (spec.at('gatewayType').oneOf('distributed') !== undefined || !spec.at('gatewayType').isSet)
     spec.without('Each pod leaves through its own node.', 'gatewayNode', 'gatewayNodeSelectors');
   const centralized =
-    'Each pod now leaves through its own node. For chosen nodes, create a Gateway on an External Subnet, and write egress.mode: Centralized.';
+    'Each pod now leaves through its own node. For chosen nodes, create a Gateway with external.nodeAddress: true and these nodes in its placement, and write egress.mode: Centralized.';
   for (const key of ['gatewayType', 'gatewayNode', 'gatewayNodeSelectors'])
     if (spec.at(key).rest.length > 0) spec.explain({ [key]: centralized });
   const ownNode =

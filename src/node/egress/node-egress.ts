@@ -150,7 +150,7 @@ export function masqueradedAddresses(
 export interface PodFlows {
   /** Its addresses in the node's own connection table. */
   readonly onNode: readonly string[];
-  /** The node link through which it uses Services. */
+  /** The node link through which it uses Services or leaves its Vpc. */
   readonly link?: { readonly vpc: string; readonly addresses: readonly string[] };
 }
 
@@ -160,7 +160,7 @@ export function podFlows(world: World<AgentInputs>, node: string, sandbox: Sandb
   if (isMigrationTarget(world, sandbox)) return { onNode: [] };
   const onNode = masqueradedAddresses(world, sandbox);
   const vpc = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '')?.spec.vpc;
-  const link = world.derive(nodeLinks, node).find((each) => each.vpc === vpc && each.ports.length > 0);
+  const link = world.derive(nodeLinks, node).find((each) => each.vpc === vpc && (each.ports.length > 0 || each.egress));
   const addresses = sandbox.addresses.map(({ cidr }) => cidr.split('/')[0]!);
   return link ? { onNode, link: { vpc: link.vpc, addresses } } : { onNode };
 }

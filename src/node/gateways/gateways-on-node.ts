@@ -5,6 +5,7 @@ import type { IPFacts } from '../../model/facts.ts';
 import { ipsByGateway, subnetsOfVpc } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
+import { nodeGatewayAddresses } from '../../net/link-addresses.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
@@ -15,8 +16,8 @@ export function gatewayPlaceOf({ metadata, spec, status }: Gateway): GatewayPlac
   return {
     name: metadata.name,
     vpc: spec.vpc,
-    subnet: spec.external.subnet,
-    addresses: status?.addresses ?? [],
+    subnet: spec.external.subnet ?? '',
+    addresses: spec.external.nodeAddress ? [] : (status?.addresses ?? []),
     nodes: (status?.nodes ?? []).filter(({ state }) => state !== 'Down').map(({ name }) => name),
     activeNode: status?.activeNode,
     ...(spec.qos && { hasRates: true }),
@@ -44,7 +45,10 @@ export const nodeTranslations: Derivation<AgentInputs, NodeTranslations | undefi
       answeredBy(world, gateway).filter((ip) => ip.translatedOn === node || carried.includes(gateway)),
     );
     return {
-      gateways: carried.map(({ name, vpc, addresses }) => ({ name, vpc, addresses })),
+      gateways: carried.map(({ name, vpc, addresses }) => {
+        const link = world.get('Vpc', vpc)?.nodeGateways?.find((each) => each.name === name)?.link;
+        return { name, vpc, addresses: link === undefined ? addresses : nodeGatewayAddresses(link) };
+      }),
       subnets: new Map(
         carried.flatMap(({ vpc }) =>
           world

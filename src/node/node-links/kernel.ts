@@ -1,5 +1,6 @@
 /** The kernel's side of node links and service links: a namespace for each, with its two veth pairs, its addresses, its routes and its table. */
 
+import { defaultName } from '../../api/index.ts';
 import {
   forwarding,
   inside,
@@ -10,16 +11,20 @@ import {
   sysctl,
   type Table,
 } from '../../kernel/objects.ts';
-import { serviceLinkName } from '../../model/port-names.ts';
+import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
 import { type Family, parseAddress } from '../../net/address.ts';
-import { linkEnds } from '../../net/internal-ranges.ts';
+import { clientAliasRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import type { World } from '../../store/store.ts';
 import { serviceLinkCidrs, serviceLinkRouter } from '../../topology/addressing/service-links.ts';
+import { everything } from '../../topology/egress/egress.ts';
+import { connectionLimitOf } from '../../topology/egress/open-destinations.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { guardTableOf } from './guard-table.ts';
 import { insideDevices, linksTableOf, serviceTableOf, vpcTableOf } from './link-tables.ts';
 import {
   type CableEnd,
+  gatewayLinks,
   type LinkedPort,
   type NodeLink,
   nodeLinks,
@@ -32,13 +37,39 @@ import {
 export function nodeLinksKernel(world: World<AgentInputs>, node: string): ReadonlyMap<string, readonly KernelObject[]> {
   const links = world.derive(nodeLinks, node);
   const services = world.derive(serviceLinks, node);
-  const isUserspace = links.length + services.length > 0 && world.get('Host', local)?.datapath === 'Userspace';
-  const shared = linksTableOf(services.flatMap(({ offered }) => offered));
+  const gateways = world.derive(gatewayLinks, node);
+  if (links.length + services.length + gateways.length === 0) return new Map();
+  const isUserspace = world.get('Host', local)?.datapath === 'Userspace';
+  const attachments = world.get('NodeNetwork', node)?.attachments ?? [];
+  const device = attachments.find(({ vpc }) => vpc === defaultName)?.interface;
+  const clients = services.flatMap((each) => each.shared).flatMap((each) => each.clients);
+  const shared = linksTableOf(
+    services.flatMap(({ offered }) => offered),
+    device === undefined ? undefined : { device, clients },
+  );
+  const guarded = new Set([...links.filter(({ egress }) => egress), ...services.filter(hasRelays), ...gateways]);
+  const guard = guardTableOf(
+    [...guarded].map((each) => ({ ...each, limit: connectionLimitOf(world, each.vpc) })),
+    attachments.flatMap((each) => each.interface ?? []),
+  );
+  // If the guard can't be written, the reconciler does not go on to the routes of the links that own it.
+  const entry = (name: string, each: NodeLink | ServiceLink, objects: readonly KernelObject[]) =>
+    [name, guarded.has(each) ? [...objects, guard] : objects] as const;
   return new Map([
-    ...links.map((each) => [each.vpc, nodeLinkObjects(each, isUserspace, shared)] as const),
-    ...services.map((each) => [serviceLinkName(each.vpc), serviceLinkObjects(each, isUserspace, shared)] as const),
+    ...links.map((each) => entry(each.vpc, each, nodeLinkObjects(each, isUserspace, shared))),
+    ...services.map((each) => entry(serviceLinkName(each.vpc), each, serviceLinkObjects(each, isUserspace, shared))),
+    ...gateways.map((each) => {
+      const name = gatewayLinkName(each.gateway);
+      return entry(name, each, nodeLinkObjects(each, isUserspace, shared, name));
+    }),
   ]);
 }
+
+const hasRelays = ({ exposed, shared }: ServiceLink): boolean => exposed.length + shared.length > 0;
+
+/** A route to one range of each family. */
+const routesTo = (ranges: CableEnd, via: CableEnd, device: string): readonly Route[] =>
+  (['ipv4', 'ipv6'] as const).map((family) => route({ to: ranges[family], via: via[family], device }));
 
 const familyOf = (text: string): Family => (text.includes(':') ? 'ipv6' : 'ipv4');
 const cidrsOf = ({ ipv4, ipv6 }: CableEnd): readonly string[] => [`${ipv4}/30`, `${ipv6}/126`];
@@ -58,18 +89,20 @@ export function nodeLinkObjects(
   nodeLink: NodeLink,
   isUserspace: boolean,
   shared: Table = linksTableOf([]),
+  name: string = nodeLink.vpc,
 ): readonly KernelObject[] {
-  const { vpc, cable, networks, ports } = nodeLink;
+  const { cable, networks, ports, egress } = nodeLink;
   const inVpc = { ipv4: linkEnds.ipv4.node, ipv6: linkEnds.ipv6.node };
   return wiredObjects(nodeLink, isUserspace, shared, {
-    name: vpc,
+    name,
     table: vpcTableOf(nodeLink),
     mac: macOf(parseAddress(inVpc.ipv4)!),
     addresses: cidrsOf(inVpc),
-    // There is no default route: what the Vpc may not use can't leave.
+    // Without egress there is no default route: what the Vpc may not use can't leave.
     routes: [
       ...networks.map((to) => route({ to, via: linkEnds[familyOf(to)].router, device: insideDevices.vpc })),
       ...hostRoutes(ports, cable.node, insideDevices.node),
+      ...(egress ? routesTo(everything, cable.node, insideDevices.node) : []),
     ],
   });
 }
@@ -83,7 +116,11 @@ function serviceLinkObjects(serviceLink: ServiceLink, isUserspace: boolean, shar
       table: serviceTableOf(serviceLink),
       mac: end.mac,
       addresses: serviceLinkCidrs(end),
-      routes: hostRoutes([...offered, ...probes], serviceLinkRouter, insideDevices.vpc),
+      routes: [
+        ...hostRoutes([...offered, ...probes], serviceLinkRouter, insideDevices.vpc),
+        ...(hasRelays(serviceLink) ? routesTo(everything, serviceLinkRouter, insideDevices.vpc) : []),
+        ...(serviceLink.shared.length > 0 ? routesTo(clientAliasRanges, cable.node, insideDevices.node) : []),
+      ],
     }),
     ...hostRoutes(offered, cable.link, devices.cable),
   ];

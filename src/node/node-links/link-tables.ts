@@ -1,84 +1,206 @@
 /** The nftables tables of node links (nft(8)): one in the namespace of each Vpc, and one for all on the node. */
+
+import { unmark } from '../../kernel/hidden-mark.ts';
 import { cables, chain, ipOf, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
-import { familyOf } from '../../net/address.ts';
-import { internalRanges } from '../../net/internal-ranges.ts';
-import type { LinkedPort, NodeLink, ServiceLink } from './node-links.ts';
+import { type Family, familyOf, formatAddress } from '../../net/address.ts';
+import { parseCidr } from '../../net/cidr.ts';
+import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
+import { firstProbeSourcePort } from '../../topology/addressing/service-links.ts';
+import { closedUdpPorts } from '../../topology/egress/open-destinations.ts';
+import { type Relay, type RelayedList, relayPortRanges } from '../../topology/services/relay-ports.ts';
+import type { SharedClient } from '../../topology/services/shared-services.ts';
+import type { LinkEgress, LinkedPort, NodeLink, ServiceLink } from './node-links.ts';
 
 /** Interfaces in the namespace of a Vpc: towards its router, and the cable to the node. */
 export const insideDevices = { vpc: 'vpc', node: 'node' } as const;
 
 const families = ['ipv4', 'ipv6'] as const;
 
-/** What a packet to a Service or from the node may do in the namespace of a Vpc. Everything that leaves the namespace has its address. */
-export function vpcTableOf({ ports, probes }: NodeLink): Table {
+/**
+ * The source ports with which a private Vpc leaves its namespace. The node needs one of its own ports for each of these and each destination,
+ * so one Vpc can hold a quarter of them at most. The range is also above the privileged ports and the NodePorts.
+ */
+const TENANT_PORTS = '49152-65535';
+
+/** The table in the namespace of a node link or of a Gateway's link. Everything that leaves towards the node has the namespace's address. */
+export function vpcTableOf({ ports, probes, egress, exposed = [] }: NodeLink): Table {
   const { vpc, node } = insideDevices;
   return table('vpc', [
     ...chain('forward', 'type filter hook forward priority filter; policy drop;', [
-      'ct state { established, related } accept',
+      // With egress every outgoing packet is checked, so that closing a range also ends its connections.
+      ...(egress
+        ? ['ct state invalid drop', 'ct state related accept', 'ct direction reply accept']
+        : ['ct state { established, related } accept']),
       ...acceptances(ports, vpc, node),
-      acceptProbes,
+      acceptTranslated,
+      ...(egress ? egressRules(egress) : []),
     ]),
-    ...probeChain(probes),
-    ...commonChains,
+    ...chain('prerouting', 'type nat hook prerouting priority dstnat; policy accept;', [
+      ...probeRules(probes),
+      // Pods trust the link's own address, so a client that has lost its address to SNAT must not come this way.
+      ...families.flatMap((family) => relayRules(exposed, family, `!= ${internalRanges.nodeCables[family]}`)),
+    ]),
+    ...commonChains([
+      ...(exposed.length > 0
+        ? families.map(
+            (family) => `iifname "${node}" ${ipOf(family)} saddr != ${internalRanges.nodeCables[family]} return`,
+          )
+        : []),
+      ...(egress?.limitsPorts
+        ? [
+            ...acceptances(ports, vpc, node, 'masquerade'),
+            `oifname "${node}" ${withPorts} masquerade to :${TENANT_PORTS}`,
+          ]
+        : []),
+    ]),
   ]);
 }
 
-/** In the namespace of a service link, the node may open connections to the offered and the probed ports. The Vpc may only answer. */
-export function serviceTableOf({ offered, probes }: ServiceLink): Table {
+const withPorts = 'meta l4proto { 6, 17, 132 }';
+
+const portRange = (field: RelayedList): string => `${relayPortRanges[field].first}-${relayPortRanges[field].last}`;
+
+/** Only protocols with ports or an identifier may leave: NAT could not keep the GRE or ESP packets of two Vpcs apart. */
+function egressRules({ sources, destinations }: LinkEgress): readonly string[] {
   const { vpc, node } = insideDevices;
+  const accepted = families.flatMap((family) => {
+    const from = sources.filter((text) => parseCidr(text)?.family === family);
+    const text = (value: bigint): string => formatAddress({ family, value });
+    const to = destinations
+      .filter((range) => range.family === family)
+      .map(({ first, last }) => (first === last ? text(first) : `${text(first)}-${text(last)}`));
+    if (from.length === 0 || to.length === 0) return [];
+    const ip = ipOf(family);
+    return [`iifname "${vpc}" oifname "${node}" ${ip} saddr ${set(from)} ${ip} daddr ${set(to)} accept`];
+  });
+  // TCP, UDP, SCTP and both versions of ICMP, by number because the agent's image has no /etc/protocols.
+  return [
+    'meta l4proto != { 1, 6, 17, 58, 132 } drop',
+    `udp dport ${set(closedUdpPorts.map(String))} drop`,
+    ...accepted,
+  ];
+}
+
+/** DNAT from relay ports to their endpoints. @param sources what the client's address must match */
+function relayRules(relays: readonly Relay[], family: Family, sources: string): readonly string[] {
+  const ip = ipOf(family);
+  return (['TCP', 'UDP', 'SCTP'] as const).flatMap((protocol) => {
+    const elements = relays
+      .filter((relay) => relay.family === family && relay.protocol === protocol)
+      .map(({ relayPort, address, port }) => `${relayPort} : ${address} . ${port}`);
+    const match = `iifname "${insideDevices.node}" ${ip} saddr ${sources} ${ip} daddr ${internalRanges.nodeCables[family]}`;
+    return elements.length === 0 ? [] : [`${match} dnat ${ip} to ${protocol.toLowerCase()} dport map ${set(elements)}`];
+  });
+}
+
+/** In the namespace of a service link, the node may open connections to the offered, probed and relay ports. The Vpc may only answer. */
+export function serviceTableOf({ offered, probes, exposed, shared, cable }: ServiceLink): Table {
+  const { vpc, node } = insideDevices;
+  const relayed = families.flatMap((family) => [
+    ...relayRules(exposed, family, cable.node[family]),
+    ...shared.flatMap(({ relays, clients }) => {
+      const aliases = clients.filter((client) => client.family === family).map(({ alias }) => alias);
+      return aliases.length === 0 ? [] : relayRules(relays, family, set([...new Set(aliases)]));
+    }),
+  ]);
   return table('vpc', [
     ...chain('forward', 'type filter hook forward priority filter; policy drop;', [
       'ct state { established, related } accept',
       ...acceptances(offered, node, vpc),
-      acceptProbes,
+      acceptTranslated,
     ]),
-    ...probeChain(probes),
-    ...commonChains,
+    ...chain('prerouting', 'type nat hook prerouting priority dstnat; policy accept;', [
+      ...probeRules(probes),
+      ...relayed,
+    ]),
+    ...commonChains([
+      // The clients of shared Services keep their aliases.
+      ...families.map((family) => `${ipOf(family)} saddr ${clientAliasRanges[family]} return`),
+      `ct status dnat meta l4proto 6 ct original proto-dst ${portRange('exposedServices')} masquerade to :1024-${firstProbeSourcePort - 1}`,
+      `ct status dnat meta l4proto 6 masquerade to :${firstProbeSourcePort}-65535`,
+    ]),
   ]);
 }
 
-const acceptProbes = `iifname "${insideDevices.node}" oifname "${insideDevices.vpc}" ct status dnat accept`;
+const acceptTranslated = `iifname "${insideDevices.node}" oifname "${insideDevices.vpc}" ct status dnat accept`;
 
 /** Translates each stand-in port back to the pod's address and port. */
-function probeChain(probes: NodeLink['probes']): readonly string[] {
-  const rules = families.flatMap((family) => {
+function probeRules(probes: NodeLink['probes']): readonly string[] {
+  return families.flatMap((family) => {
     const own = probes.filter(({ address }) => familyOf(address) === family);
     const elements = own.map(({ address, port, standIn }) => `${standIn} : ${address} . ${port}`);
     return own.length === 0
       ? []
       : [`iifname "${insideDevices.node}" dnat ${ipOf(family)} to tcp dport map ${set(elements)}`];
   });
-  return chain('prerouting', 'type nat hook prerouting priority dstnat; policy accept;', rules);
 }
 
 /** Rules that accept connections to these ports from one interface to another. */
-const acceptances = (ports: readonly LinkedPort[], from: string, to: string): readonly string[] =>
+const acceptances = (ports: readonly LinkedPort[], from: string, to: string, verdict = 'accept'): readonly string[] =>
   families.flatMap((family) => {
     const own = ports
       .filter(({ address }) => familyOf(address) === family)
       .map(({ address, protocol, port }) => `${address} . ${protocol.toLowerCase()} . ${port}`);
     const match = `iifname "${from}" oifname "${to}" ${ipOf(family)} daddr . meta l4proto . th dport`;
-    return own.length === 0 ? [] : [`${match} ${set([...new Set(own)])} accept`];
+    return own.length === 0 ? [] : [`${match} ${set([...new Set(own)])} ${verdict}`];
   });
 
-const commonChains: readonly string[] = [
+/** @param exceptions the rules before the one that masquerades everything */
+const commonChains = (exceptions: readonly string[]): readonly string[] => [
   ...chain('input', 'type filter hook input priority filter; policy drop;', [
     'ct state { established, related } accept',
     'icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept',
   ]),
   // The source port stays where it can: two queries from one port, sent at once, must get the same translation.
-  ...chain('postrouting', 'type nat hook postrouting priority srcnat; policy accept;', ['masquerade']),
+  ...chain('postrouting', 'type nat hook postrouting priority srcnat; policy accept;', [...exceptions, 'masquerade']),
 ];
 
+/** Matches packets that the node sends to a relay port of any link. */
+const intoRelay = (field: RelayedList, family: Family): string =>
+  `oifname ${cables} ${ipOf(family)} daddr ${internalRanges.nodeCables[family]} ${withPorts} th dport ${portRange(field)}`;
+
+/** The pods of this node that may use shared Services, and the node's interface into their Vpc. */
+export interface LocalClients {
+  readonly device: string;
+  readonly clients: readonly SharedClient[];
+}
+
+/** The rules that let these pods into the links, and that give them their aliases. Each link checks the alias for each Service. */
+function clientRules({
+  device,
+  clients,
+}: LocalClients): readonly { readonly forward: string; readonly snat: string }[] {
+  return families.flatMap((family) => {
+    const aliases = new Map(
+      clients.filter((client) => client.family === family).map(({ address, alias }) => [address, alias]),
+    );
+    if (aliases.size === 0) return [];
+    const ip = ipOf(family);
+    const match = `iifname "${device}" ${intoRelay('sharedServices', family)}`;
+    return {
+      // With DNAT, a hand-written endpoint of another Service has led the pod here, past its egress policies.
+      forward: `${match} ct status & dnat == 0 ${ip} saddr ${set([...aliases.keys()])} accept`,
+      snat: `${match} snat ${ip} to ${ip} saddr map ${set([...aliases].map(([address, alias]) => `${address} : ${alias}`))}`,
+    };
+  });
+}
+
 /**
- * The node's side: no other host connects to a link, and what comes from one leaves with the node's address.
+ * The node's side: other hosts connect only to the relay ports of a link, and what comes from one leaves with the node's address.
  * @param offered what the node's own processes may use through service links
  */
-export const linksTableOf = (offered: readonly LinkedPort[]): Table =>
+export const linksTableOf = (
+  offered: readonly LinkedPort[],
+  local: LocalClients = { device: '', clients: [] },
+): Table =>
   table('subnetes-links', [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
-      `oifname ${cables} ct state != { established, related } drop`,
+      `oifname != ${cables} accept`,
+      'ct state { established, related } accept',
+      ...families.map((family) => `${intoRelay('exposedServices', family)} ct status dnat accept`),
+      ...clientRules(local).map(({ forward }) => forward),
+      'drop',
     ]),
     ...chain('output', 'type filter hook output priority filter; policy accept;', [
       `oifname ${cables} ct status dnat accept`,
@@ -94,6 +216,9 @@ export const linksTableOf = (offered: readonly LinkedPort[]): Table =>
         (family) =>
           `${ipOf(family)} saddr ${internalRanges.nodeCables[family]} meta mark set meta mark & 0xffffbfff masquerade`,
       ),
-      `oifname ${cables} masquerade`,
+      ...clientRules(local).map(({ snat }) => snat),
+      // The table of Services has marked those clients of exposed Services that get SNAT.
+      ...families.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family)} return`),
+      `oifname ${cables} ${unmark} masquerade`,
     ]),
   ]);

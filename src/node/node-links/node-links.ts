@@ -5,18 +5,19 @@
  *   pod ── Vpc's router ── localport │ namespace of the Vpc │ ── cable ── node
  *                       169.254.128.2                 169.254.64.0/18
  *
- * A service link is wired the same way, and carries connections in the other direction.
+ * A service link is wired the same way, and carries connections in the other direction. So is the link of a Gateway with
+ * `external.nodeAddress`, which has the Gateway's router in place of the Vpc's.
  */
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
 import { ipMigratingTo, ipOfPod, isOnNode } from '../../model/addressing/pod-ip.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
+import { gatewayLinkPortName, linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import { compare } from '../../model/precedence.ts';
-import { formatAddress } from '../../net/address.ts';
-import { formatCidr, outermost, parseCidr } from '../../net/cidr.ts';
-import { internalRanges } from '../../net/internal-ranges.ts';
+import { formatCidr, isInRanges, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
+import { cableOf, nodeGatewayAddresses } from '../../net/link-addresses.ts';
+import { asNetwork } from '../../net/text.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
@@ -28,10 +29,16 @@ import {
 } from '../../topology/addressing/service-links.ts';
 import { fallbackMtu, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { nodeLinkNumber } from '../../topology/claims/node-link-numbers.ts';
+import { subnetsLeavingByLink } from '../../topology/egress/egress.ts';
+import { gatewayLinkNumber } from '../../topology/egress/node-gateways.ts';
+import { openDestinations } from '../../topology/egress/open-destinations.ts';
 import { domainNames } from '../../topology/names/learned-addresses.ts';
+import { keepsClientAddresses } from '../../topology/services/answer-paths.ts';
 import { dnsService, isAroundDns } from '../../topology/services/dns-service.ts';
 import { offeredBy, offeringVpcs } from '../../topology/services/offers-in-status.ts';
+import { type Relay, type RelayedList, relaysOf } from '../../topology/services/relay-ports.ts';
 import { attachedVpcOf, endpointsOfService, isForwarded } from '../../topology/services/services.ts';
+import { clientsOfService, type SharedClient } from '../../topology/services/shared-services.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { interfaceKeys } from '../ownership.ts';
 import { ipOfSandbox } from '../pods/sandbox-ip.ts';
@@ -70,6 +77,29 @@ export interface ServiceLink extends Wiring {
   readonly offered: readonly LinkedPort[];
   /** Probed ports of virtual machines that are migrating to this node. */
   readonly probes: readonly ProbedPort[];
+  /** The endpoints of exposed Services. */
+  readonly exposed: readonly Relay[];
+  readonly shared: readonly SharedRelays[];
+}
+
+/** The endpoints of one shared Service, and its clients on this node. */
+export interface SharedRelays {
+  readonly relays: readonly Relay[];
+  readonly clients: readonly SharedClient[];
+}
+
+/** What may leave through a link with the node's address. */
+export interface LinkEgress {
+  /** Networks in text, none inside another. */
+  readonly sources: readonly string[];
+  readonly destinations: readonly Range[];
+  /** Whether the Vpc gets only a part of the node's source ports. */
+  readonly limitsPorts: boolean;
+}
+
+/** The link of a Gateway with `external.nodeAddress`. */
+export interface GatewayLink extends NodeLink {
+  readonly gateway: string;
 }
 
 /** A node link. */
@@ -80,6 +110,9 @@ export interface NodeLink extends Wiring {
   readonly ports: readonly LinkedPort[];
   /** Ports of pods that the kubelet probes through the link. */
   readonly probes: readonly ProbedPort[];
+  readonly egress?: LinkEgress;
+  /** The endpoints of exposed Services that see the addresses of their clients. */
+  readonly exposed?: readonly Relay[];
 }
 
 /** The first port number to request after a loss: above those that ovs-vswitchd assigns for a long time, and below those of attachments. */
@@ -122,21 +155,77 @@ const nodeLink: Derivation<AgentInputs, NodeLink | undefined, [node: string, vpc
     const number = world.derive(nodeLinkNumber, vpc);
     const services = servicesOf(world, vpc);
     const probes = world.derive(nodeProbes, node).byVpc.get(vpc) ?? [];
-    if (number === undefined || services.length + probes.length === 0 || !world.derive(vpcsOfPods, node).includes(vpc))
+    const leaving = world.derive(subnetsLeavingByLink, vpc).filter((name) => subnetsInForce(world, vpc).includes(name));
+    if (
+      number === undefined ||
+      services.length + probes.length + leaving.length === 0 ||
+      !world.derive(vpcsOfPods, node).includes(vpc)
+    )
       return undefined;
     return {
       ...wiringOf(world, node, vpc, number),
-      networks: outermost(
-        subnetsInForce(world, vpc)
-          .flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? [])
-          .flatMap((text) => parseCidr(text) ?? []),
-      )
-        .map(formatCidr)
-        .sort(compare),
+      networks: networksOf(world, subnetsInForce(world, vpc)),
       ports: portsOf(world, services),
       probes,
+      ...(leaving.length > 0 && {
+        egress: egressFrom(world, vpc, networksOf(world, leaving)),
+        exposed: relaysInEffect(world, vpc, 'exposedServices').filter((relay) =>
+          keepsClientAddresses(world, node, vpc, relay.service, relay),
+        ),
+      }),
     };
   },
+};
+
+const networksOf = (world: World<AgentInputs>, subnets: readonly string[]): readonly string[] =>
+  outermost(subnets.flatMap((name) => parseCidrs(world.get('Subnet', name)?.spec.cidrs)))
+    .map(formatCidr)
+    .sort(compare);
+
+const egressFrom = (world: World<AgentInputs>, vpc: string, sources: readonly string[]): LinkEgress => ({
+  sources,
+  destinations: world.derive(openDestinations, vpc),
+  limitsPorts: !world.derive(hasNodePorts, vpc),
+});
+
+/** The relays of the Services that the controller has confirmed. A hand-written EndpointSlice may name any address, so only the Vpc's own count. */
+function relaysInEffect(world: World<AgentInputs>, vpc: string, field: RelayedList): readonly Relay[] {
+  const services = offeredBy(world, vpc, field);
+  if (services.length === 0) return [];
+  const networks = parseCidrs(networksOf(world, subnetsInForce(world, vpc)));
+  return [...world.derive(relaysOf, vpc, field).values()].filter(
+    ({ service, address }) => services.includes(service) && isInRanges(networks, address),
+  );
+}
+
+/** The shared Services of a Vpc that have clients on this node. */
+function sharedOnNode(world: World<AgentInputs>, node: string, vpc: string): readonly SharedRelays[] {
+  return offeredBy(world, vpc, 'sharedServices').flatMap((service) => {
+    const clients = world.derive(clientsOfService, vpc, service).filter((client) => client.node === node);
+    if (clients.length === 0) return [];
+    return [
+      { clients, relays: relaysInEffect(world, vpc, 'sharedServices').filter((relay) => relay.service === service) },
+    ];
+  });
+}
+
+/** The links of those Gateways of a Vpc for which this node is active or on standby. */
+const gatewayLinksOfVpc: Derivation<AgentInputs, readonly GatewayLink[], [node: string, vpc: string]> = {
+  name: 'gatewayLinksOfVpc',
+  compute: (world, node, vpc) =>
+    (world.get('Vpc', vpc)?.nodeGateways ?? []).flatMap(({ name, nodes }) => {
+      const number = nodes.includes(node) ? gatewayLinkNumber(world, name) : undefined;
+      if (number === undefined) return [];
+      const networks = nodeGatewayAddresses(number).map(asNetwork);
+      const egress = egressFrom(world, vpc, networks);
+      return [{ ...wiringOf(world, node, vpc, number), gateway: name, networks, ports: [], probes: [], egress }];
+    }),
+};
+
+/** All links of Gateways on a node. */
+export const gatewayLinks: Derivation<AgentInputs, readonly GatewayLink[]> = {
+  name: 'gatewayLinks',
+  compute: (world, node) => world.all('Vpc').flatMap((vpc) => world.derive(gatewayLinksOfVpc, node, vpc)),
 };
 
 /** The service link of a Vpc on this node, which every node has; `undefined` until the controller has stored its numbers. */
@@ -155,6 +244,8 @@ const serviceLink: Derivation<AgentInputs, ServiceLink | undefined, [node: strin
       probes,
       end: serviceLinkEnd(own),
       offered: portsOf(world, services),
+      exposed: relaysInEffect(world, vpc, 'exposedServices'),
+      shared: sharedOnNode(world, node, vpc),
     };
   },
 };
@@ -170,7 +261,7 @@ function wiringOf(world: World<AgentInputs>, node: string, vpc: string, number: 
   return {
     vpc,
     devices: { port: `${port}${number}`, cable: `${cable}${number}` },
-    cable: { node: cableEnd(number, 1n), link: cableEnd(number, 2n) },
+    cable: cableOf(number),
     mtu: Math.min(
       ...subnetsInForce(world, vpc).map((name) => world.derive(subnetNetwork, name)?.mtu ?? fallbackMtu),
       world.get('NodeNetwork', node)?.tunnelMtu ?? fallbackMtu,
@@ -183,14 +274,6 @@ const portsOf = (world: World<AgentInputs>, services: readonly string[]): readon
     const { clusterIPs = [], ports = [] } = world.get('Service', key) ?? {};
     return clusterIPs.flatMap((address) => ports.map(({ protocol, port }) => ({ address, protocol, port })));
   });
-
-function cableEnd(number: number, end: bigint): CableEnd {
-  const address = (family: 'ipv4' | 'ipv6') => {
-    const { first } = parseCidr(internalRanges.nodeCables[family])!;
-    return formatAddress({ family, value: first + 4n * BigInt(number) + end });
-  };
-  return { ipv4: address('ipv4'), ipv6: address('ipv6') };
-}
 
 /**
  * The Services that a Vpc lists, unless load balancers of OVN answer for all of them there. The agent knows the IPs of its own pods only, so in a Vpc
@@ -234,12 +317,13 @@ export const serviceLinks: Derivation<AgentInputs, readonly ServiceLink[]> = {
   compute: (world, node) => world.all('Vpc').flatMap((vpc) => world.derive(serviceLink, node, vpc) ?? []),
 };
 
-/** The ports of a Vpc's node link and service link in this node's Open vSwitch. */
+/** The ports of all links of a Vpc in this node's Open vSwitch. */
 export function translateLink(world: World<AgentInputs>, vpc: string): Translation {
   const node = world.get('Host', local)?.node ?? '';
   const links = [
     { link: world.derive(nodeLink, node, vpc), ifaceId: linkPortName(vpc) },
     { link: world.derive(serviceLink, node, vpc), ifaceId: serviceLinkPortName(vpc, node) },
+    ...world.derive(gatewayLinksOfVpc, node, vpc).map((link) => ({ link, ifaceId: gatewayLinkPortName(link.gateway) })),
   ].flatMap(({ link, ifaceId }) => (link ? [{ port: link.devices.port, ifaceId }] : []));
   if (links.length === 0) return { resolved: true, output: nothing };
   const bridge = world.get('OpenVSwitch', local)?.bridge;

@@ -5,7 +5,7 @@
  * No map has `numgen` or `jhash` in its key. Such a map crashes nft 0.9.8 on the node, and nft 1.0.6 can't add a rule that refers to one.
  */
 
-import { mark } from '../../kernel/hidden-mark.ts';
+import { isMarked, mark } from '../../kernel/hidden-mark.ts';
 import { ipOf } from '../../kernel/nft.ts';
 import type { NamedChain, NamedSet, SetElement } from '../../kernel/table-content.ts';
 import { nameHash } from '../../model/name-hash.ts';
@@ -99,17 +99,10 @@ function addWay(parts: Parts, forward: Forward, side: Side, way: Way | undefined
 }
 
 /** Adds the chain that chooses a target, and returns its name. */
-function addChoice(parts: Parts, forward: Forward, doors: string, { to, affine, hidden }: Choice): string {
+function addChoice(parts: Parts, forward: Forward, doors: string, choice: Choice): string {
+  const { to, affine, hidden, withSnat } = choice;
+  if (affine || withSnat || to.length > MAX_SHARED_TARGETS) return addOwnChain(parts, forward, choice);
   const hiding = hidden ? [mark] : [];
-  if (affine || to.length > MAX_SHARED_TARGETS) {
-    const choice = affine
-      ? rememberingRules(parts, forward, to, affine)
-      : atRandom(to.map((target) => translation(forward, target)));
-    const rules = [...hiding, ...choice];
-    const name = `choice-${nameHash(rules.join())}`;
-    parts.chains.push([name, { rules }]);
-    return name;
-  }
   const name = `${doors}-${hidden ? 'hidden' : 'kept'}-${to.length}`;
   const { sets, chain } = getOrCreate(sharedChoices, name, () =>
     sharedChoice(name, doors, kindOf(forward), to.length, hiding),
@@ -121,6 +114,26 @@ function addChoice(parts: Parts, forward: Forward, doors: string, { to, affine, 
     ...to.map(({ address, port }, index) => ({ set: sets[index]![0], key, value: `${address} . ${port}` })),
   );
   return chain[0];
+}
+
+/** Adds a chain that has its targets in its rules, and returns its name. */
+function addOwnChain(parts: Parts, forward: Forward, { to, affine, hidden, withSnat }: Choice): string {
+  const rules = hidden ? [mark] : [];
+  if (withSnat) {
+    const other = addOwnChain(parts, forward, { to: withSnat.to, affine, hidden: true });
+    rules.push(
+      `${isMarked} goto ${other}`,
+      `${ipOf(forward.family)} saddr { ${withSnat.sources.join(', ')} } goto ${other}`,
+    );
+  }
+  rules.push(
+    ...(affine
+      ? rememberingRules(parts, forward, to, affine)
+      : atRandom(to.map((target) => translation(forward, target)))),
+  );
+  const name = `choice-${nameHash(rules.join())}`;
+  parts.chains.push([name, { rules }]);
+  return name;
 }
 
 /** A chain for ports with equally many targets, and its maps. */

@@ -13,9 +13,10 @@ import { contains, formatCidr, isInRanges, outermost, parseCidr } from '../../ne
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { routedClaims } from '../../topology/claims/held.ts';
+import { isOnGateway } from '../../topology/services/answer-paths.ts';
 import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
-import { isOffered } from '../../topology/services/offers-in-status.ts';
+import { exposingVpc, isOffered } from '../../topology/services/offers-in-status.ts';
 import { isClearedForNodes, outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import {
@@ -30,12 +31,13 @@ import {
 } from '../../topology/services/services.ts';
 import { type NodeAttachment, nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local as thisNode } from '../facts.ts';
+import { exposedForwards } from './exposed-services.ts';
 import {
   type Affinity,
+  affinityOf,
   canonical,
   type Forward,
   hidden,
-  isOnGateway,
   kept,
   orDropped,
   type SourceGuard,
@@ -112,6 +114,8 @@ function forwardsOf(
     const own = isLeftToOvn(world, node, service, clusterIP) ? [] : [{ ...common, address: clusterIP, port }];
     return [...own, ...doors].map((door) => ({ ...door, ...refused }));
   }
+  const exposing = world.derive(exposingVpc, keyOf(service.meta));
+  if (exposing !== undefined) return exposedForwards(world, node, exposing, service, route);
   // The node reaches its address by the physical network, as hosts outside do.
   const onGateway = isOnGateway(world, service);
   const inReach = (backend: Backend): boolean => isInReach(world, service, backend);
@@ -123,8 +127,7 @@ function forwardsOf(
       .map((door) => ({ ...door, inside: 'drop', outside: 'drop' }));
   const near = local.filter(inReach);
   const here = near.filter((backend) => backend.node === node);
-  const seconds = service.affinitySeconds;
-  const affine = seconds !== undefined && { scope: `${keyOf(service.meta)} ${protocol} ${port}`, seconds };
+  const affine = affinityOf(service, route);
   // Where agents read DNS answers, OVN has no load balancer for the DNS server.
   const isDns = keyOf(service.meta) === dnsService(world);
   // For an import OVN could choose a pod of another cluster, which does not answer nodes.

@@ -4,13 +4,15 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { balancedServices, ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
+import { keyOf } from '../../model/meta.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { egressOfInterface, egressOfSubnet, leavesByNode } from '../../topology/egress/egress-paths.ts';
+import { isOnGateway } from '../../topology/services/answer-paths.ts';
 import { ipOfBackend } from '../../topology/services/service-vpcs.ts';
-import { attachedVpcOf, type Backend, serviceRoutes } from '../../topology/services/services.ts';
+import { attachedVpcOf, type Backend, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
 
 /** An address and a port, of the family of what leads there. Canonical text. */
 export interface Target {
@@ -26,6 +28,12 @@ export interface Affinity {
   readonly seconds: number;
 }
 
+/** The session affinity of one port of a Service. */
+export const affinityOf = (
+  { meta, affinitySeconds: seconds }: Inputs['Service'],
+  { protocol, port }: ServiceRoute,
+): Affinity | false => seconds !== undefined && { scope: `${keyOf(meta)} ${protocol} ${port}`, seconds };
+
 /** What becomes of a connection. */
 export type Way =
   | {
@@ -35,6 +43,8 @@ export type Way =
       readonly affine: Affinity | false;
       /** Whether the client's address is replaced by the node's. If not, only where answers would not come back to it: see `NodeServices.nodes`. */
       readonly hidden: boolean;
+      /** Other targets, with SNAT, for nodes and for clients from these networks. */
+      readonly withSnat?: { readonly sources: readonly string[]; readonly to: readonly Target[] };
     }
   | 'drop'
   | 'reject';
@@ -108,18 +118,6 @@ function answersThroughNode(world: World<Inputs>, text: string): boolean {
   });
 }
 
-/**
- * Whether a Gateway serves a Service of type LoadBalancer: its address is one of an External Subnet. What its endpoints
- * send from the Service's target port then leaves through the Gateway.
- */
-export function isOnGateway(world: World<Inputs>, { pooled, ingress }: Inputs['Service']): boolean {
-  const cidrs = pooled ? world.derive(externalCidrs, '') : [];
-  return ingress.some((text) => {
-    const address = parseAddress(text);
-    return address !== undefined && cidrs.some((cidr) => contains(parseCidr(cidr)!, address));
-  });
-}
-
 const socketOf = (protocol: Protocol, { address, port }: Target): string => `${protocol} ${address} ${port}`;
 
 /** Where pods of attached Vpcs are endpoints of Services on Gateways. An agent knows that of its own pods only. */
@@ -151,16 +149,6 @@ const servesGateway: Derivation<Inputs, boolean, [socket: string]> = {
 const physicalSubnets: Derivation<Inputs, readonly string[]> = {
   name: 'physicalSubnets',
   compute: (world) => world.all('Subnet').filter((name) => isPhysical(world.get('Subnet', name))),
-};
-
-/** The ranges of all External Subnets. */
-const externalCidrs: Derivation<Inputs, readonly string[]> = {
-  name: 'externalCidrs',
-  compute: (world) =>
-    world.all('Subnet').flatMap((name) => {
-      const { type, cidrs } = world.get('Subnet', name)!.spec;
-      return type === 'External' ? cidrs.filter((text) => parseCidr(text)) : [];
-    }),
 };
 
 /** The addresses of a family in canonical text: two spellings of one address would be two entries of a set. */

@@ -1,5 +1,5 @@
 /**
- * The service link of a private Vpc, through which nodes use the Services in `spec.servicesForNodes`. The node link can't do that: it has the same
+ * The service link of a private Vpc, through which nodes reach its offered, exposed and shared Services. The node link can't do that: it has the same
  * address on every node, so a pod's answer would end on the pod's own node. Here each node has its own port and address.
  * For the same reason, a node uses this link to probe a virtual machine that is migrating to it.
  */
@@ -7,9 +7,10 @@ import { createHash } from 'node:crypto';
 import type { Inputs } from '../../model/facts.ts';
 import { type Address, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
-import { internalRanges } from '../../net/internal-ranges.ts';
+import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { listsOwnServices } from '../claims/node-link-numbers.ts';
 import { numbersOf } from '../claims/numbers.ts';
 import { hasNodePorts } from './join-network.ts';
 import { remoteProbers } from './migration-probes.ts';
@@ -18,7 +19,7 @@ import { remoteProbers } from './migration-probes.ts';
 const mostNodes = 8189;
 
 const listsServices = (world: World<Inputs>, vpc: string): boolean =>
-  (world.get('Vpc', vpc)?.spec.servicesForNodes ?? []).length > 0;
+  listsOwnServices(world.get('Vpc', vpc)?.spec ?? {});
 
 /** Whether a Vpc has a service link. Nodes reach the Services of an attached Vpc without one. */
 export const hasServiceLink: Derivation<Inputs, boolean> = {
@@ -27,9 +28,27 @@ export const hasServiceLink: Derivation<Inputs, boolean> = {
     !world.derive(hasNodePorts, vpc) && (listsServices(world, vpc) || world.derive(remoteProbers, vpc).length > 0),
 };
 
-/** The ranges of a Vpc's service link, in text; none without one. */
-export const serviceLinkRanges = (world: World<Inputs>, vpc: string): readonly string[] =>
-  world.derive(hasServiceLink, vpc) ? Object.values(internalRanges.serviceLink) : [];
+/** Whether a private Vpc lists Services for pods of the default Vpc. */
+export const sharesServices: Derivation<Inputs, boolean> = {
+  name: 'sharesServices',
+  compute: (world, vpc) =>
+    world.derive(hasServiceLink, vpc) && (world.get('Vpc', vpc)?.spec.sharedServices ?? []).length > 0,
+};
+
+/** The Vpcs that do. */
+export const sharingVpcs: Derivation<Inputs, readonly string[]> = {
+  name: 'sharingVpcs',
+  compute: (world) => world.all('Vpc').filter((vpc) => world.derive(sharesServices, vpc)),
+};
+
+/** The ranges from which clients enter a Vpc through its service link, in text; none without one. */
+export const serviceLinkRanges = (world: World<Inputs>, vpc: string): readonly string[] => [
+  ...(world.derive(hasServiceLink, vpc) ? Object.values(internalRanges.serviceLink) : []),
+  ...(world.derive(sharesServices, vpc) ? Object.values(clientAliasRanges) : []),
+];
+
+/** Probes and the clients of exposed Services have the same address on a service link. Only probes, which policies exempt, get source ports from here on. */
+export const firstProbeSourcePort = 32_768;
 
 /** A port on a service link. */
 export interface LinkEnd extends Readonly<Record<Family, string>> {

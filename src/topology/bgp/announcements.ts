@@ -16,7 +16,7 @@ import { hasNodePorts } from '../addressing/join-network.ts';
 import { subnetClaims } from '../claims/held.ts';
 import { describeClash, firstClash } from '../claims/ranges.ts';
 import { sourceAddress } from '../egress/carriers.ts';
-import { egressOf } from '../egress/egress.ts';
+import { egressOf, leavesByNodeLink } from '../egress/egress.ts';
 import { rangesInForce } from '../services/load-balancer-pools.ts';
 
 /** An entry of `announce` that is in effect. */
@@ -146,6 +146,11 @@ const decideSubnet: Derivation<Inputs, Decision> = {
       return notAnnounceable(
         name,
         `Nothing leaves Subnet ${name}, so its pods could not answer. Write egress.mode Distributed or Centralized there, or remove the entry.`,
+      );
+    if (world.derive(leavesByNodeLink, name) || egress.gateways.some((way) => way.nodeAddresses))
+      return notAnnounceable(
+        name,
+        `Subnet ${name} leaves with the address of a node, which forwards nothing to its range. Use a Gateway on an External Subnet, or remove the entry.`,
       );
     if (subnet.spec.egress.snat === 'Enabled' && !subnet.spec.egress.snatExceptions)
       return notAnnounceable(

@@ -52,6 +52,13 @@ export function sourceAddress(
   return own.find((address) => wanted?.includes(address)) ?? own[0];
 }
 
+/** The source address that hosts outside see. */
+export const visibleAddress = (
+  way: GatewayWay,
+  family: Family,
+  wanted: readonly string[] | undefined,
+): string | undefined => sourceAddress({ addresses: way.nodeAddresses ?? way.addresses }, family, wanted);
+
 /** Whether one `NAT` row can be about a group of pods (OVN 24.03). */
 export const matchesNat = (world: World<Inputs>): boolean =>
   world.get('Database', 'northbound')?.features?.includes('nat-match') === true;
@@ -64,6 +71,8 @@ export interface GatewayList {
   /** The Vpc that all of them must belong to. */
   readonly vpc: string;
   readonly snatAddresses: readonly string[] | undefined;
+  /** Whether some packets are to leave without SNAT. */
+  readonly keepsSources: boolean;
   /** Whether traffic leaves this way already: then a Gateway that is being deleted waits for it. */
   readonly inForce: boolean;
 }
@@ -75,6 +84,13 @@ export function gatewayListFinding(world: World<Inputs>, list: GatewayList): Fin
     if (finding) return finding;
   }
   const ways = waysOf(world, list.vpc, list.gateways);
+  const onNode = ways.find((way) => way.nodeAddresses);
+  if (onNode && (list.keepsSources || list.snatAddresses))
+    return {
+      reason: 'RefNotPermitted',
+      refs: [`Gateway/${onNode.name}`],
+      message: `Gateway ${onNode.name} (${list.field}) always applies SNAT to the address of its node. Remove ${list.keepsSources ? 'snat: Disabled or snatExceptions' : 'snatAddresses'}, or use a Gateway on an External Subnet.`,
+    };
   const strange = list.snatAddresses?.find((address) => !ways.some(({ addresses }) => addresses.includes(address)));
   if (strange === undefined) return undefined;
   const known = ways.flatMap(({ addresses }) => addresses).join(', ');

@@ -44,6 +44,7 @@ export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
       gateways: spec.gateways,
       vpc: vpc ?? '',
       snatAddresses: spec.snatAddresses,
+      keepsSources: spec.snat === 'Disabled',
       inForce: before !== undefined,
     });
     const held = { vpc: before, record: before, state: 'held', carriers: [], gateways: [] } as const;

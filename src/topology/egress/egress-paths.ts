@@ -10,7 +10,7 @@ import type { Family } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
-import { carriersOf, sourceAddress, waysOf } from './carriers.ts';
+import { carriersOf, visibleAddress, waysOf } from './carriers.ts';
 import { egressOf, everything } from './egress.ts';
 import { egressWay, presentCarriers } from './egress-gateways.ts';
 import { floatingWay } from './floating-addresses.ts';
@@ -126,7 +126,7 @@ function gatewaysOf(
   const families = snat === 'Disabled' ? [] : familiesOf(world, subnet).filter(isUsed);
   return names.map((name) => {
     const way = world.derive(gatewayWay, name);
-    const sources = families.flatMap((family) => (way && sourceAddress(way, family, snatAddresses)) ?? []);
+    const sources = families.flatMap((family) => (way && visibleAddress(way, family, snatAddresses)) ?? []);
     return { name, carries: carrying.includes(name), sources };
   });
 }

@@ -1,8 +1,12 @@
 /** Destinations that pods reach through their own node, whichever way they leave their Vpc. */
+
+import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type Cidr, outermost, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, outermost, parseCidrs } from '../../net/cidr.ts';
+import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
+import { sharingVpcs } from '../addressing/service-links.ts';
 
 /** In its ambient mode, Istio translates the source of a kubelet's probes to these addresses. */
 export const istioProbeSources = { ipv4: '169.254.7.127', ipv6: 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff' } as const;
@@ -18,8 +22,11 @@ const usualCidrs = [
 /** The ranges for a Vpc; none without nodeAttachment. */
 export const nodeLocalRanges: Derivation<Inputs, readonly Cidr[]> = {
   name: 'nodeLocalRanges',
-  compute: (world, vpc) =>
-    world.derive(hasNodePorts, vpc)
-      ? outermost((configOf(world)?.spec.nodeLocalCidrs ?? usualCidrs).flatMap((text) => parseCidr(text) ?? []))
-      : [],
+  compute(world, vpc) {
+    if (!world.derive(hasNodePorts, vpc)) return [];
+    // The load balancers of shared Services lead to the service links on the client's node.
+    const usesLinks = vpc === defaultName && world.derive(sharingVpcs, '').length > 0;
+    const links = usesLinks ? Object.values(internalRanges.nodeCables) : [];
+    return outermost(parseCidrs([...(configOf(world)?.spec.nodeLocalCidrs ?? usualCidrs), ...links]));
+  },
 };

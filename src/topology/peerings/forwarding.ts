@@ -5,14 +5,13 @@ import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
 import type { Range } from '../../net/cidr.ts';
 import { formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { decidedClaims } from '../addressing/decided-claims.ts';
+import { serviceLinkRanges } from '../addressing/service-links.ts';
 import { heldInRouter } from '../claims/held.ts';
 import { peersOf } from './peerings.ts';
-
-/** These contain the links between routers and nodes, and the source of a pod's packets to itself (src/net/internal-ranges.ts). */
-const internal = ['169.254.0.0/16', 'fdc7:9b1e:5ad2::/48', 'fd69::/64', 'fe80::/10'];
 
 /** The ranges that a Vpc has, and those that it reaches by its peerings and nodes. */
 function knownIn(world: World<Inputs>, vpc: string): readonly Range[] {
@@ -31,6 +30,7 @@ export const forwardedByHop: Derivation<Inputs, ReadonlyMap<string, readonly str
     if (routes.length === 0) return forwarded;
     // A peer trusts the addresses of its other peers too.
     const vpcs = [vpc, ...world.derive(peersOf, vpc).map((side) => side.vpc)];
+    const internal = [...linkLocalAndInternal, ...serviceLinkRanges(world, vpc)];
     const neighbours = [...internal.map((text) => parseCidr(text)!), ...vpcs.flatMap((each) => knownIn(world, each))];
     for (const { destination = '', nextHops = [] } of routes) {
       const range = parseCidr(destination);

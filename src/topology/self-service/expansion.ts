@@ -8,6 +8,7 @@ import type {
   VpcClaimGrant,
   VpcClaimSubnet,
   VpcClassSpec,
+  VpcSpec,
 } from '../../api/generated/types.ts';
 import { namespaceNameLabel } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
@@ -62,7 +63,7 @@ export const expansionOf: Derivation<Inputs, readonly ClaimPart[]> = {
     const staticRoutes = granted.routes?.map((route) => ({ ...route, forwarding: true }));
     return [
       ...(offer.sharedVpc === undefined
-        ? [part('Vpc', name, { ...offer.vpc, ...(staticRoutes && { staticRoutes }) })]
+        ? [part('Vpc', name, { ...offer.vpc, ...servicesOf(setting), ...(staticRoutes && { staticRoutes }) })]
         : []),
       ...(gateway ? [part('Gateway', name, { ...gateway, vpc: name })] : []),
       ...subnetEntries(granted, offer).map((entry) =>
@@ -72,6 +73,21 @@ export const expansionOf: Derivation<Inputs, readonly ClaimPart[]> = {
     ];
   },
 };
+
+/** The Services that the claim lists, as far as its class still grants that. */
+function servicesOf({
+  meta: { namespace },
+  granted: { exposedServices, sharedServices },
+  offer: { grants = {} },
+}: Setting): VpcSpec {
+  const clients = grants.sharedServices;
+  return {
+    ...(grants.exposedServices &&
+      exposedServices && { exposedServices: exposedServices.map((name) => ({ namespace, name })) }),
+    ...(clients &&
+      sharedServices && { sharedServices: sharedServices.map((name) => ({ namespace, name, ...clients })) }),
+  };
+}
 
 function peeringOf(one: Meta, other: Meta): ClaimPart {
   const [first, second] = keyOf(one) < keyOf(other) ? [one, other] : [other, one];
@@ -100,6 +116,7 @@ function subnetSpec(setting: Setting, entry: VpcClaimSubnet): object {
     virtualIPs: { namespaceSelector },
     ...(podSelector && { namespaceSelector, podSelector }),
     ...(egress === 'None' && { egress: { mode: 'None' } }),
+    ...(egress === 'Nodes' && offer.grants?.nodeEgress && { egress: { mode: 'Distributed' } }),
     ...(egress === 'Gateway' && hasGateway && { egress: { mode: 'Centralized', gateways: [partName(meta)] } }),
     ...(allowFrom && { isolation: { mode: 'Private', allowFrom } }),
   };
@@ -123,11 +140,16 @@ export function changeOf(
   let present: object = world.get(kind, name)!.spec;
   let spec = wanted;
   if (kind === 'Vpc') spec = { ...wanted, nodeAttachment: world.get(kind, name)!.spec.nodeAttachment };
-  if (kind === 'Gateway')
+  if (kind === 'Gateway') {
+    const { external } = world.get(kind, name)!.spec;
+    const fixed = { subnet: external.subnet || undefined, nodeAddress: external.nodeAddress };
+    present = { ...present, external: { ...external, ...fixed } };
     spec = {
       ...wanted,
-      external: { ...(wanted as GatewaySpec).external, subnet: world.get(kind, name)!.spec.external.subnet },
+      external: { ...(wanted as GatewaySpec).external, ...fixed },
+      ...(external.nodeAddress && { qos: undefined }),
     };
+  }
   if (kind === 'Subnet') {
     const { spec: own, growth } = world.get(kind, name)!;
     present = { ...own, cidrs: growth?.cidrs ?? own.cidrs };

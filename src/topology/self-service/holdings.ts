@@ -5,8 +5,7 @@ import { wouldCut } from '../../model/addressing/host-networks.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsOfSubnet } from '../../model/indexes.ts';
 import { grantsOfClass, grantsOfNamespace, partKinds, partName, partsOfKind } from '../../model/vpc-claims.ts';
-import type { Cidr, Range } from '../../net/cidr.ts';
-import { gaps, overlaps, parseCidr } from '../../net/cidr.ts';
+import { type Cidr, gaps, overlaps, parseCidrs, type Range } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { decidedClaims } from '../addressing/decided-claims.ts';
@@ -52,9 +51,7 @@ export const holdingsOf: Derivation<Inputs, Holdings, [namespace: string]> = {
   },
 };
 
-/** Reads a list of networks. */
-export const parseCidrs = (texts: readonly string[] = []): readonly Cidr[] =>
-  texts.flatMap((text) => parseCidr(text) ?? []);
+export { parseCidrs };
 
 /** The ranges of the nodes, of Services, of join networks and of Subnetes' own links. No claim gets one of them. */
 export const clusterRanges: Derivation<Inputs, readonly Range[]> = {

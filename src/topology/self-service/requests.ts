@@ -125,6 +125,11 @@ function featureFinding(
     return refused('is for additional interfaces. Remove podSelector, and name the Subnet in a NetworkAttachment');
   if (!offer.gateway && entries.some(({ egress }) => egress === 'Gateway'))
     return refused('has no Gateway. Remove egress: Gateway');
+  if (!offer.grants?.nodeEgress && entries.some(({ egress }) => egress === 'Nodes'))
+    return refused('does not grant nodeEgress. Remove egress: Nodes, or ask the network admin for the grant');
+  for (const field of ['exposedServices', 'sharedServices'] as const)
+    if (spec[field]?.length && !offer.grants?.[field])
+      return refused(`does not grant ${field}. Remove ${field}, or ask the network admin for the grant`);
   return undefined;
 }
 

@@ -88,7 +88,7 @@ export function forbiddenRange(
     return refused(
       `VpcClass ${meta.name} permits own ranges only in ${spec.ownRanges.join(', ')}. Choose one there, or remove cidrs.`,
     );
-  const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet)?.spec.cidrs;
+  const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet ?? '')?.spec.cidrs;
   const routed = (['overlay', 'physical'] as const)
     .flatMap((use) => world.derive(heldOnNodes, use))
     .map(({ range }) => range);

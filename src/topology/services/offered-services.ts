@@ -1,46 +1,51 @@
-/** Which Services of private Vpcs the nodes may use (`Vpc.spec.servicesForNodes`), and what the others are told. */
+/** Which entries of a private Vpc's `servicesForNodes`, `exposedServices` and `sharedServices` are in effect, and why the others are not. */
 
+import { defaultName } from '../../api/index.ts';
 import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { NodeReach } from '../../model/kubernetes/kubernetes.ts';
 import type { Finding } from '../../model/verdict.ts';
+import { isWithin } from '../../net/cidr.ts';
+import { clientAliasRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
 import { hasServiceLink } from '../addressing/service-links.ts';
+import { acceptedSubnetsOf } from '../addressing/subnets.ts';
+import { listedBy, type ServiceList, serviceLists } from './offers-in-status.ts';
 import { isOnPhysicalNetwork, outside, placesOfService, vpcsOfService } from './service-vpcs.ts';
 import { endpointsOfService, isForwarded } from './services.ts';
-
-/** The keys of the Services that a Vpc lists; none if nodes are attached to it. */
-const listedBy = (world: World<Inputs>, vpc: string): readonly string[] =>
-  world.derive(hasServiceLink, vpc)
-    ? (world.get('Vpc', vpc)?.spec.servicesForNodes ?? []).map(({ namespace, name }) => `${namespace}/${name}`)
-    : [];
 
 /**
  * Why a Vpc can't offer a Service. All endpoints must be its own: an entry must not lead a node to this Vpc's pods for a Service of another
  * tenant, and a node has one route for the ClusterIP.
  */
-const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, service: string]> = {
+const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, field: ServiceList, service: string]> = {
   name: 'offerObstacle',
-  compute(world, vpc, key) {
+  compute(world, vpc, field, key) {
     const service = world.get('Service', key);
     if (!service)
       return {
         reason: 'RefNotFound',
         refs: [`Service/${key}`],
-        message: `Service ${key} (servicesForNodes) not found. Create it, or remove the entry: kubectl get services -A`,
+        message: `Service ${key} (${field}) not found. Create it, or remove the entry: kubectl get services ${field === 'servicesForNodes' ? '-A' : `-n ${key.split('/')[0]}`}`,
       };
     if (!isForwarded(service))
       return {
         reason: 'ServiceOutOfReach',
         refs: [`Service/${key}`],
-        message: `Service ${key} (servicesForNodes) has no ClusterIP at which nodes could use it. List a Service with a ClusterIP.`,
+        message: `Service ${key} (${field}) has no ClusterIP at which nodes could use it. List a Service with a ClusterIP.`,
       };
     if (importOfService(service) !== undefined)
       return {
         reason: 'ServiceOutOfReach',
         refs: [`Service/${key}`],
-        message: `Service ${key} (servicesForNodes) belongs to a ServiceImport, and nodes do not reach other clusters. List the exported Service itself.`,
+        message: `Service ${key} (${field}) belongs to a ServiceImport, and nodes do not reach other clusters. List the exported Service itself.`,
+      };
+    if (field === 'exposedServices' && service.type === 'ClusterIP')
+      return {
+        reason: 'ServiceOutOfReach',
+        refs: [`Service/${key}`],
+        message: `Service ${key} (${field}) has type ClusterIP. Change its type to NodePort or LoadBalancer, or remove the entry.`,
       };
     const others = world.derive(placesOfService, key).filter((each) => each !== vpc);
     // Without endpoints it is in the Vpcs that serve its namespace.
@@ -48,28 +53,66 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, service:
     const where =
       others.length === 0
         ? 'has no pods in this Vpc'
-        : others.includes(outside)
+        : // A tenant reads the messages about the other two lists in its VpcClaim, so these name no other Vpc.
+          others.includes(outside) || field !== 'servicesForNodes'
           ? 'has endpoints outside of this Vpc'
           : `belongs to Vpc ${others.join(', ')}`;
     return {
       reason: 'ServiceOutOfReach',
       refs: [`Service/${key}`],
-      message: `Service ${key} (servicesForNodes) ${where}. Run all its pods in Vpc ${vpc}, or remove the entry.`,
+      message: `Service ${key} (${field}) ${where}. Run all its pods in Vpc ${vpc}, or remove the entry.`,
     };
+  },
+};
+
+/** Why a Vpc can share no Service at all. */
+function sharingObstacle(world: World<Inputs>, vpc: string): Finding | undefined {
+  if (!world.get('Vpc', vpc)?.spec.sharedServices?.length) return undefined;
+  const refusal = (message: string): Finding => ({ reason: 'ServiceOutOfReach', message });
+  if (world.derive(hasNodePorts, vpc))
+    return refusal(
+      "sharedServices is for Vpcs without nodeAttachment. Remove it, and list the Services in clusterServices of the clients' Vpc.",
+    );
+  if (!world.derive(hasNodePorts, defaultName))
+    return refusal(
+      'sharedServices needs the Vpc default with a nodeAttachment. Create that Vpc, or remove sharedServices.',
+    );
+  const overlapping = world
+    .derive(acceptedSubnetsOf, vpc)
+    .find((name) => world.get('Subnet', name)?.spec.cidrs.some((cidr) => isWithin(cidr, clientAliasRanges.ipv4)));
+  if (overlapping === undefined) return undefined;
+  return refusal(
+    `Subnet ${overlapping} is in ${clientAliasRanges.ipv4}, from which the clients of sharedServices connect. Use another range, or remove sharedServices.`,
+  );
+}
+
+/** The entries of one list that are in effect. */
+export const servicesInEffect: Derivation<Inputs, readonly string[], [vpc: string, field: ServiceList]> = {
+  name: 'servicesInEffect',
+  compute(world, vpc, field) {
+    if (field === 'sharedServices' && sharingObstacle(world, vpc)) return [];
+    return listedBy(world, vpc, field).filter((key) => !world.derive(obstacleOf, vpc, field, key));
   },
 };
 
 /** The Services that a Vpc offers to the nodes. */
 export const offeredServices: Derivation<Inputs, readonly string[]> = {
   name: 'offeredServices',
-  compute: (world, vpc) => listedBy(world, vpc).filter((key) => !world.derive(obstacleOf, vpc, key)),
+  compute: (world, vpc) => world.derive(servicesInEffect, vpc, 'servicesForNodes'),
 };
 
-/** What is wrong with the list of a Vpc. */
+/** What is wrong with the lists of a Vpc. */
 export const offerFinding = (world: World<Inputs>, vpc: string): Finding | undefined =>
-  listedBy(world, vpc)
-    .map((key) => world.derive(obstacleOf, vpc, key))
+  sharingObstacle(world, vpc) ??
+  serviceLists
+    .flatMap((field) => listedBy(world, vpc, field).map((key) => world.derive(obstacleOf, vpc, field, key)))
     .find((finding) => finding);
+
+/** The private Vpc that has a Service in one of its lists, if the entry is in effect. */
+export const listingVpcOf = (world: World<Inputs>, key: string, field: ServiceList): string | undefined =>
+  world
+    .derive(vpcsOfService, key)
+    .find((vpc) => world.derive(hasServiceLink, vpc) && world.derive(servicesInEffect, vpc, field).includes(key));
 
 /** Whether nodes reach a Service whose endpoints are all in private Vpcs; `undefined` for every other Service. */
 export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | undefined {
@@ -87,7 +130,11 @@ export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | unde
   const cure = `ask the network admin to add {namespace: ${namespace}, name: ${name}} to spec.servicesForNodes of`;
   const isPhysical = world.derive(endpointsOfService, key).some((endpoint) => isOnPhysicalNetwork(world, endpoint));
   const unless = isPhysical ? ' without their own route to its physical network' : '';
-  const cause = `Nodes, and so the API server, do not reach this Service${unless}: its endpoints are in`;
+  const what =
+    listingVpcOf(world, key, 'exposedServices') === undefined
+      ? 'this Service'
+      : 'the ClusterIP of this exposed Service';
+  const cause = `Nodes, and so the API server, do not reach ${what}${unless}: its endpoints are in`;
   return {
     reason: 'NotOffered',
     message:

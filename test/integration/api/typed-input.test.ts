@@ -96,7 +96,12 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       ...offer,
       ownRanges: ['172.16.0.0/12'],
       interfaces: 'All',
-      vpc: { clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }] },
+      vpc: {
+        clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
+        allowedPrivateCidrs: ['10.20.0.0/16'],
+        connectionsPerNode: 100,
+      },
+      grants: { nodeEgress: true, exposedServices: true, sharedServices: { namespaceSelector: selector } },
       subnet: {
         qos: { ...rates, marking: 'Denied' },
         dhcp: {
@@ -117,6 +122,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       },
     },
     { ...offer, sharedVpc: 'default', allowFrom: [{ subnet: 'web' }, { cidr: '10.1.0.0/24' }] },
+    { ...offer, gateway: { external: { nodeAddress: true } } },
   ],
   VpcClaim: [
     {
@@ -126,6 +132,8 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       ],
       routes: [{ name: 'office', destination: '192.168.7.0/24', nextHops: ['172.16.0.9'] }],
       peers,
+      exposedServices: ['web'],
+      sharedServices: ['web'],
       allocated: {
         subnets: [{ name: 'web', cidrs: ['10.64.0.0/23'], gateways: ['10.64.0.1'] }],
         addresses: ['192.0.2.100'],
@@ -148,6 +156,10 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       nodeAttachment: { cidrs: ['100.65.0.0/16'], interface: 'ovn1' },
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
       servicesForNodes: [{ namespace: 'ingress', name: 'admission' }],
+      exposedServices: [{ namespace: 'red', name: 'web' }],
+      sharedServices: [{ namespace: 'red', name: 'web', namespaceSelector: selector }],
+      allowedPrivateCidrs: ['10.20.0.0/16'],
+      connectionsPerNode: 100,
       multicast: 'Joined',
       staticRoutes: [
         { name: 'a', destination: '10.9.0.0/16', nextHops: ['10.1.0.1'] },
@@ -240,6 +252,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       floatingAddresses: 'Distributed',
     },
     { vpc: 'red', external: { subnet: 'ext' }, qos: rates },
+    { vpc: 'red', external: { nodeAddress: true } },
   ],
   Egress: [
     {

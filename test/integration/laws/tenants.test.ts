@@ -169,7 +169,7 @@ describe('a mistake never opens', () => {
     ['RefNotFound', typo],
     ['Overlap', 'vpc: default, cidrs: [10.244.0.0/24]'],
     ['Invalid', 'vpc: red, cidrs: [10.20.0.1/24]'],
-    ['NotAttached', 'vpc: red, cidrs: [10.20.0.0/24], egress: {mode: Distributed}'],
+    ['NotAttached', 'vpc: red, cidrs: [10.20.0.0/24], egress: {mode: Distributed, snat: Disabled}'],
     ['MTUTooLarge', 'vpc: red, cidrs: [10.20.0.0/24], mtu: 9000'],
   ] as const)
     it(`so a pod waits for its Subnet with ${reason}, and starts after the cure`, () => {

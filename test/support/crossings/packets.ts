@@ -1,5 +1,7 @@
 // The judge with packets: asks each path of the table on a cluster, and tells who answered and whose address it saw.
 import { setTimeout as delay } from 'node:timers/promises';
+import { parseAddress } from '../../../src/net/address.ts';
+import { aliasOf } from '../../../src/topology/services/shared-services.ts';
 import { patient } from '../../../tools/patience.ts';
 import { forwardedFrom } from '../packets/who-asks.ts';
 import type { Scene } from './scene.ts';
@@ -152,6 +154,9 @@ class Asking {
       ['forwarded', at('join n1', 'join n2').map(forwardedFrom)],
       ['join', at('join n1')],
       ['other join', at('join n2')],
+      ['service link', at('service link n1')],
+      ['other service link', at('service link n2')],
+      ['peer', at('IP peer/p eth0').map((each) => aliasOf(parseAddress(each)!))],
       ['node', this.#node('n1')],
       ['other node', this.#node('n2')],
       ...Object.entries(others).map(([name, { key }]) => [name, at(`IP ${key} eth0`)] as const),

@@ -5,13 +5,14 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type SourceKind, sources as sourceKinds } from '../../../src/model/sources.ts';
+import { serviceLinkEnd } from '../../../src/topology/addressing/service-links.ts';
 import { run } from '../../../tools/command.ts';
 import { Cluster, defaultNetworkConfig, type RunningPod } from '../bed/cluster.ts';
 import { clusterNetworkPolicyCrd } from '../bed/cluster-network-policy-crd.ts';
 import type { ExternalHost } from '../bed/external.ts';
 import type { KubeObject } from '../bed/kube-api.ts';
 import { Daemon } from '../bed/processes.ts';
-import { endpointSlices } from '../expect/objects.ts';
+import { endpointSlices, namespaceNamed } from '../expect/objects.ts';
 import { inForce } from '../expect/policies.ts';
 import { eventually } from '../packets/traffic.ts';
 import { Witness } from '../packets/witness.ts';
@@ -31,7 +32,7 @@ import {
   waysToOthers,
   waysToPod,
 } from './surroundings.ts';
-import { features } from './table.ts';
+import { features, placeOf } from './table.ts';
 
 const typeOf = (kind: string) => sourceKinds[kind as SourceKind].type;
 
@@ -106,7 +107,17 @@ export class Scene {
   async arrange(wanted: readonly (readonly string[])[], atOnce = wanted.length): Promise<void> {
     for (let first = 0; first < wanted.length; first += atOnce)
       await Promise.all(wanted.slice(first, first + atOnce).map((names, index) => this.#arrange(names, first + index)));
+    await this.#openServices(wanted.flatMap((names, index) => (placeOf(names) === 'open-tenant' ? `c${index}` : [])));
     await inForce(this.cluster, 'peer');
+  }
+
+  /** Lets the private Vpc expose and share the Services of these namespaces, and no others. */
+  async #openServices(namespaces: readonly string[]): Promise<void> {
+    const spec = {
+      exposedServices: namespaces.flatMap((namespace) => ['local', 'cluster'].map((name) => ({ namespace, name }))),
+      sharedServices: namespaces.map((namespace) => ({ namespace, name: 'cluster', ...namespaceNamed('peer') })),
+    };
+    await this.cluster.kubectl('patch', 'vpcs.subnetes.io/tenant', '--type', 'merge', '-p', JSON.stringify({ spec }));
   }
 
   async #arrange(names: readonly string[], index: number): Promise<void> {
@@ -241,6 +252,8 @@ export class Scene {
     for (const { metadata, status } of nodes!) {
       const [attachment] = (status?.attachments ?? []) as readonly { readonly addresses: readonly string[] }[];
       found.set(`join ${metadata.name}`, (attachment ?? assert.fail('a node without attachment')).addresses);
+      if (typeof status?.serviceLink === 'number')
+        found.set(`service link ${metadata.name}`, Object.values(serviceLinkEnd(status.serviceLink)));
     }
     return found;
   }

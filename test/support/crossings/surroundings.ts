@@ -62,7 +62,7 @@ const partners = '[203.0.113.0/24, "2001:db8:113::/48"]';
 /** Networks and Gateways. */
 export const networks: readonly string[] = [
   'ProviderNetwork physnet {uplinks: [{interface: eth1}]}',
-  'Vpc tenant {clusterServices: [{namespace: kube-system, name: kube-dns}]}',
+  'Vpc tenant {clusterServices: [{namespace: kube-system, name: kube-dns}], allowedPrivateCidrs: [198.18.0.0/24]}',
   ...['friend', 'storage', 'wire'].map((name) => `Vpc ${name} {}`),
   ...Object.entries(physicalNetworks).map(
     ([name, { vlan, prefixes, spec }]) =>
@@ -76,6 +76,9 @@ export const networks: readonly string[] = [
   // It has rows without any node. A static route of the nodes' router stands for its sessions.
   'BGPPeer fabric {nodeSelector: {matchLabels: {rack: none}}, localASN: 65001, routers: [{address: 172.30.0.254}], announce: [{subnet: announced}]}',
   subnet('tenant', 'tenant', 7),
+  subnet('open-tenant', 'tenant', 21, 'egress: {mode: Distributed}'),
+  'Gateway on-node {vpc: default, placement: {preferredNodes: [n2]}, external: {nodeAddress: true}}',
+  subnet('node-gateway', 'default', 22, 'egress: {mode: Centralized, gateways: [on-node]}'),
   subnet('friend', 'friend', 8),
   subnet('storage', 'storage', 9, 'allowedNamespaces: {from: All}'),
   ...(['default', 'tenant'] as const).flatMap((vpc) => [

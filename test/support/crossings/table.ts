@@ -30,6 +30,8 @@ export type Source =
   | 'forwarded'
   | 'join'
   | 'other join'
+  | 'service link'
+  | 'other service link'
   | 'Gateway'
   | 'Egress'
   | 'Egress for partners'
@@ -123,6 +125,8 @@ export type Place =
   | 'stretched'
   | 'claimed'
   | 'office'
+  | 'node-gateway'
+  | 'open-tenant'
   | 'tenant';
 
 /** Paths by the beginning of their names, or for those into the pod by the source that it sees. */
@@ -163,11 +167,19 @@ const hidesClients: Outcomes = {
   'from outside to its hostPort': 'pod as forwarded',
   'from outside to its load balancer on the nodes': 'pod as forwarded',
 };
-const hidesClientsIn = (place: Place): Outcomes => (place === 'tenant' ? {} : hidesClients);
+function hidesClientsIn(place: Place): Outcomes {
+  if (place !== 'open-tenant') return place === 'tenant' ? {} : hidesClients;
+  return {
+    'from outside to its NodePort': 'pod as service link',
+    'from outside to its load balancer on the nodes': 'pod as service link',
+  };
+}
 
 /** docs/guides/floating-ips.md: "pods that leave through a Gateway" reach the addresses of other Vpcs. The annex has no route to the campus. */
 const publicPodFrom = (place: Place, outcome: Outcome): Outcomes =>
-  place === 'tenant' ? { 'to a Service on a Gateway': outcome, 'to a floating address': outcome } : {};
+  place === 'tenant' || place === 'open-tenant'
+    ? { 'to a Service on a Gateway': outcome, 'to a floating address': outcome }
+    : {};
 
 /** docs/guides/egress.md: "A Subnet with egress None wins", and pods on a physical network leave through its router. */
 const usesGateways = (place: Place): boolean => place !== 'closed' && place !== 'office';
@@ -238,6 +250,28 @@ export const features: Readonly<Record<string, Feature>> = {
     }),
   },
   'a private Vpc': { place: 'tenant', packetsOnly: true, changes: () => separate },
+  // docs/guides/through-the-nodes.md. The scene exposes the pod's Services, and shares one with the namespace of the peer.
+  'a private Vpc through the nodes': {
+    place: 'open-tenant',
+    packetsOnly: true,
+    changes: () => ({
+      ...separate,
+      ...leaves('outside as node'),
+      'to the metadata address': 'dropped',
+      'from outside to its NodePort': 'pod as outside',
+      'from outside to its load balancer on the nodes': 'pod as outside',
+      'from outside to its NodePort with the policy Cluster': 'pod as service link',
+      'from outside to its NodePort on another node': 'pod as other service link',
+      'from a pod to its NodePort': 'pod as service link',
+      'from a pod to its NodePort on another node': 'pod as other service link',
+      'from a pod to its ClusterIP': 'pod as peer',
+    }),
+  },
+  "a Gateway with a node's address": {
+    place: 'node-gateway',
+    packetsOnly: true,
+    changes: () => ({ ...leaves('outside as other node'), 'to the metadata address': 'dropped', ...hidesClients }),
+  },
   'an Egress': {
     label: 'all',
     changes: (place) =>
@@ -374,7 +408,7 @@ export const features: Readonly<Record<string, Feature>> = {
         egress: [{to: [${peers}, ${dns}, {ipBlock: {cidr: 203.0.113.0/24}}, {ipBlock: {cidr: "2001:db8:113::/48"}}]}]}`,
     ],
     allows: {
-      ingress: ['as peer', 'as neighbour', 'as other join'],
+      ingress: ['as peer', 'as neighbour', 'as other join', 'as other service link'],
       egress: [...toPeers, 'to the cluster DNS', 'to a partner outside'],
     },
   },
@@ -383,7 +417,7 @@ export const features: Readonly<Record<string, Feature>> = {
       `SecurityGroup ${namespace}/group {podSelector: {}, ingress: [{name: some, peers: [{cidr: 172.30.0.12/32}, {cidr: "fd30::12/128"},
         {cidr: 192.0.2.1/32}, {cidr: "fd02::1/128"}]}]}`,
     ],
-    allows: { ingress: ['as other join', 'as campus'], onlyEth0: true },
+    allows: { ingress: ['as other join', 'as other service link', 'as campus'], onlyEth0: true },
   },
   'a ClusterNetworkPolicy': {
     label: 'guarded',
@@ -468,7 +502,8 @@ export function expected(names: readonly string[]): ReadonlyMap<Path, Outcome> {
   const outcomes = new Map<Path, Outcome>();
   for (const [path, outcome] of Object.entries(routed) as [Path, Outcome | undefined][])
     if (outcome !== undefined) outcomes.set(path, isAllowed(own, path, outcome) ? outcome : 'dropped');
-  for (const [door, direct] of Object.entries(doors)) outcomes.set(door as Path, outcomes.get(direct)!);
+  for (const [door, direct] of Object.entries(doors))
+    if (!(door in routed)) outcomes.set(door as Path, outcomes.get(direct)!);
   if (outcomes.get('to the cluster DNS') === 'dropped') outcomes.set('to a domain name', 'dropped');
   // docs/guides/virtual-ips.md: policies and Egresses take it for the pod. A floating address is for the pod's own addresses.
   if (names.includes('a virtual IP') && placeOf(names) !== 'office') {

@@ -192,12 +192,12 @@ export const networks: Partial<Record<Reason, Entry>> = {
   ],
   NotAttached: [
     {
-      world: ['Vpc red {}', web('egress: {mode: Distributed}')],
+      world: ['Vpc red {}', web('egress: {mode: Distributed, snat: Disabled}')],
       object: 'Subnet/web',
       incumbent: 'Vpc/default',
       cures: [
         [/Add (nodeAttachment: \{.*?\}) to the Vpc/, 'Vpc red {$1}'],
-        [/choose another mode/, web('egress: {mode: None}')],
+        [/remove egress.snat: Disabled/, web('egress: {mode: Distributed}')],
       ],
     },
   ],

@@ -150,7 +150,7 @@ describe('the incumbent wins', () => {
   it('a Subnet with a mistake in its spec stays within reach of peers', () => {
     const green = (more: string): string => `Subnet green {vpc: green, cidrs: [10.3.0.0/24], ${more}}`;
     const before = History.of(...campus, 'Vpc green {}', green(''), 'VpcPeering green {vpc: default, peer: green}');
-    const after = before.apply(green('egress: {mode: Distributed}'));
+    const after = before.apply(green('egress: {mode: Distributed, snat: Disabled}'));
     assert.match(after.says('Subnet/green'), /^NotAttached/);
     assert.deepEqual(stateOf(after, ['VpcPeering/green']), stateOf(before, ['VpcPeering/green']));
   });

@@ -63,6 +63,41 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         keys: ['namespace', 'name'],
       },
       multicast: { type: 'string', enum: ['Flooded', 'Joined'] },
+      exposedServices: {
+        type: 'array',
+        items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
+        keys: ['namespace', 'name'],
+      },
+      sharedServices: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            namespace: { type: 'string' },
+            name: { type: 'string' },
+            namespaceSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+          },
+        },
+        keys: ['namespace', 'name'],
+      },
+      allowedPrivateCidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+      connectionsPerNode: { type: 'integer' },
     },
   },
   VpcPeering: {
@@ -326,6 +361,8 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
             items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
             keys: ['namespace', 'name'],
           },
+          allowedPrivateCidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+          connectionsPerNode: { type: 'integer' },
         },
       },
       subnet: {
@@ -360,7 +397,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       gateway: {
         type: 'object',
         properties: {
-          external: { type: 'object', properties: { subnet: { type: 'string' } } },
+          external: { type: 'object', properties: { subnet: { type: 'string' }, nodeAddress: { type: 'boolean' } } },
           placement: {
             type: 'object',
             properties: {
@@ -401,6 +438,35 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         items: { type: 'object', properties: { subnet: { type: 'string' }, cidr: { type: 'string' } } },
       },
       interfaces: { type: 'string', enum: ['All', 'Additional'] },
+      grants: {
+        type: 'object',
+        properties: {
+          nodeEgress: { type: 'boolean' },
+          exposedServices: { type: 'boolean' },
+          sharedServices: {
+            type: 'object',
+            properties: {
+              namespaceSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                  matchExpressions: {
+                    type: 'array',
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string' },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', items: { type: 'string' } },
+                      },
+                    },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
     },
   },
   VpcClaim: {
@@ -432,7 +498,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
             priority: { type: 'integer' },
             prefixLength: { type: 'integer' },
             cidrs: { type: 'array', items: { type: 'string' } },
-            egress: { type: 'string', enum: ['Gateway', 'None'] },
+            egress: { type: 'string', enum: ['Gateway', 'Nodes', 'None'] },
             allowFrom: { type: 'array', items: { type: 'string' } },
           },
         },
@@ -483,6 +549,8 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           },
         },
       },
+      exposedServices: { type: 'array', items: { type: 'string' }, keys: [] },
+      sharedServices: { type: 'array', items: { type: 'string' }, keys: [] },
     },
   },
   IP: {
@@ -564,6 +632,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           addresses: { type: 'array', items: { type: 'string' } },
           nextHops: { type: 'array', items: { type: 'string' }, keys: [] },
           bfd: { type: 'string', enum: ['Enabled', 'Disabled'] },
+          nodeAddress: { type: 'boolean' },
         },
       },
       floatingAddresses: { type: 'string', enum: ['Centralized', 'Distributed'] },

@@ -15,6 +15,7 @@ import { privateCloudPlan } from './private-cloud.ts';
 import { qosPlan } from './qos.ts';
 import { selfServicePlan } from './self-service.ts';
 import { servicesPlan } from './services.ts';
+import { throughNodesPlan } from './through-nodes.ts';
 import { unknownNodesPlan } from './unknown-nodes.ts';
 
 const features = [
@@ -31,6 +32,7 @@ const features = [
   attachmentsPlan,
   selfServicePlan,
   privateCloudPlan,
+  throughNodesPlan,
   unknownNodesPlan,
   dpdkPlan,
   enforcementPlan,

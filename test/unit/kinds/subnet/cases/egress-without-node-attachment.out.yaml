@@ -9,6 +9,37 @@ rows:
       - unknown
     options:
       network_name: ext
+  Subnet/distributed Logical_Switch:
+    name: subnet/distributed
+    load_balancer_group:
+      - <Vpc/a Load_Balancer_Group>
+  Subnet/distributed Logical_Router_Port:
+    in: <Vpc/a Logical_Router>
+    name: subnet/distributed/router
+    mac: 0a:58:0a:01:01:01
+    networks:
+      - 10.1.1.1/24
+    ipv6_ra_configs: {}
+  Subnet/distributed Logical_Switch_Port:
+    in: <Subnet/distributed Logical_Switch>
+    name: subnet/distributed/switch
+    type: router
+    addresses:
+      - router
+    options:
+      router-port: subnet/distributed/router
+  Subnet/distributed Logical_Router_Policy 1:
+    in: <Vpc/a Logical_Router>
+    priority: 17000
+    match: ip4.dst == 10.1.1.0/24
+    action: allow
+  Subnet/distributed Logical_Router_Policy 2:
+    in: <Vpc/a Logical_Router>
+    priority: 11000
+    match: ip4.src == 10.1.1.0/24
+    action: reroute
+    nexthops:
+      - 169.254.128.2
   Subnet/auto Logical_Switch:
     name: subnet/auto
     load_balancer_group:
@@ -101,13 +132,20 @@ reports:
         serving: 0
         shadowed: []
   Subnet/distributed:
-    Accepted: "False NotAttached: egress.mode Distributed needs a nodeAttachment, and Vpc a has none. Add nodeAttachment: {} to the Vpc, or choose another mode."
+    Accepted: True Accepted
     ResolvedRefs: True ResolvedRefs
-    Programmed: "False Withheld: Not written to the northbound database."
-    Ready: "False NotAttached: egress.mode Distributed needs a nodeAttachment, and Vpc a has none. Add nodeAttachment: {} to the Vpc, or choose another mode."
-    Stalled: "True NotAttached: egress.mode Distributed needs a nodeAttachment, and Vpc a has none. Add nodeAttachment: {} to the Vpc, or choose another mode."
+    Programmed: True Programmed
+    Ready: True Ready
     status:
       logicalSwitch: subnet/distributed
+      egress:
+        mode: Distributed
+        gateways: []
+      cidrs:
+        - 10.1.1.0/24
+      gateways:
+        - 10.1.1.1
+      mtu: 1400
       namespaces:
         serving: 0
         shadowed: []

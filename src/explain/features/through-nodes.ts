@@ -1,0 +1,47 @@
+/** What `subnetes why` says about the pods and Services of a private Vpc that use the nodes. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { firstNames } from '../../model/verdict.ts';
+import { openingsOfService, privateRangesOfPod } from '../../preview/through-nodes.ts';
+import type { World } from '../../store/store.ts';
+import { isOnGateway } from '../../topology/services/answer-paths.ts';
+import { isReachedByNodes, vpcsOfService } from '../../topology/services/service-vpcs.ts';
+import { splitId } from '../causes.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+
+export const throughNodesView: FeatureView<object, { readonly throughNodes?: string }> = {
+  why: {
+    read({ world }, id) {
+      const [kind, key] = splitId(id);
+      const throughNodes =
+        kind === 'Pod' ? podNote(world, key) : kind === 'Service' ? serviceNote(world, key) : undefined;
+      return throughNodes === undefined ? {} : { throughNodes };
+    },
+    lines: ({ throughNodes }) => (throughNodes === undefined ? [] : [marked('note', throughNodes)]),
+  },
+};
+
+function podNote(world: World<Inputs>, key: string): string | undefined {
+  const ranges = privateRangesOfPod(world, key);
+  if (!ranges) return undefined;
+  const listed = ranges.length === 0 ? 'only' : `and ${ranges.join(', ')}`;
+  return `With a node's address, the pod reaches public addresses ${listed}. allowedPrivateCidrs of its Vpc opens private ranges.`;
+}
+
+function serviceNote(world: World<Inputs>, key: string): string | undefined {
+  const openings = openingsOfService(world, key);
+  if (openings.length > 0) return `The Service is reached ${firstNames(openings)}.`;
+  const service = world.get('Service', key);
+  // A user who may not read the Vpc can't know whether it exposes the Service.
+  const isKnown = world.derive(vpcsOfService, key).some((vpc) => world.get('Vpc', vpc));
+  if (
+    !service ||
+    !isKnown ||
+    service.type === 'ClusterIP' ||
+    world.derive(isReachedByNodes, key) ||
+    isOnGateway(world, service)
+  )
+    return undefined;
+  return 'The NodePorts do not answer, because the pods are in a private Vpc. List the Service in exposedServices of the Vpc or VpcClaim.';
+}

@@ -1,0 +1,51 @@
+/**
+ * The outside of a Gateway with `external.nodeAddress`: a switch with one port of type `localport`, which each of the Gateway's nodes has. OVN takes
+ * a packet to the active node before it leaves the Gateway's router, so only the port on that node gets traffic.
+ */
+
+import { gatewayExternalPortName, gatewayLinkPortName } from '../../model/port-names.ts';
+import { parseAddress } from '../../net/address.ts';
+import { linkEnds } from '../../net/internal-ranges.ts';
+import { macOf } from '../../net/mac.ts';
+import { asNetwork } from '../../net/text.ts';
+import { gatewayRouterOf, map, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
+import type { Row } from '../../reconcile/output.ts';
+import { everything } from '../../topology/egress/egress.ts';
+import type { GatewayWay } from '../../topology/egress/gateways.ts';
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/** The switch, its ports, and the router's external port and default routes. */
+export function nodeLinkRows(context: Northbound, { name, addresses }: GatewayWay): readonly Row[] {
+  const owner = `Gateway/${name}`;
+  const router = gatewayRouterOf(context, name);
+  const logicalSwitch = uuidOf(context, 'Logical_Switch', owner, 'link');
+  const { ipv4, ipv6 } = linkEnds;
+  const routerPort = {
+    name: gatewayExternalPortName(name),
+    mac: macOf(parseAddress(ipv4.router)!),
+    networks: new Set([`${ipv4.router}/30`, `${ipv6.router}/126`, ...addresses.map(asNetwork)]),
+    ha_chassis_group: uuidOf(context, 'HA_Chassis_Group', owner),
+  };
+  const switchPort = {
+    name: `gateway-link/${name}/switch`,
+    type: 'router',
+    addresses: new Set(['router']),
+    options: map({ 'router-port': routerPort.name }),
+  };
+  const nodePort = {
+    name: gatewayLinkPortName(name),
+    type: 'localport',
+    addresses: new Set([`${macOf(parseAddress(ipv4.node)!)} ${ipv4.node} ${ipv6.node}`]),
+  };
+  return [
+    row(context, 'Logical_Switch', owner, 'link', { name: `gateway-link/${name}` }),
+    row(context, 'Logical_Router_Port', owner, 'external', routerPort, router),
+    row(context, 'Logical_Switch_Port', owner, 'link', switchPort, logicalSwitch),
+    row(context, 'Logical_Switch_Port', owner, 'link/node', nodePort, logicalSwitch),
+    ...families.map((family) => {
+      const columns = { ip_prefix: everything[family], nexthop: linkEnds[family].node, policy: 'dst-ip' };
+      return row(context, 'Logical_Router_Static_Route', owner, `link/${family}`, columns, router);
+    }),
+  ];
+}

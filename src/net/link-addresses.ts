@@ -1,0 +1,22 @@
+/** The addresses that follow from the number of a link between a Vpc and a node. */
+import { type Family, formatAddress } from './address.ts';
+import { parseCidr } from './cidr.ts';
+import { internalRanges } from './internal-ranges.ts';
+
+type ByFamily = Readonly<Record<Family, string>>;
+
+function addressesAt(ranges: ByFamily, offset: number): ByFamily {
+  const address = (family: Family): string =>
+    formatAddress({ family, value: parseCidr(ranges[family])!.first + BigInt(offset) });
+  return { ipv4: address('ipv4'), ipv6: address('ipv6') };
+}
+
+/** The two ends of the veth pair between the node and the link's network namespace. They are the same on every node. */
+export const cableOf = (number: number): { readonly node: ByFamily; readonly link: ByFamily } => ({
+  node: addressesAt(internalRanges.nodeCables, 4 * number + 1),
+  link: addressesAt(internalRanges.nodeCables, 4 * number + 2),
+});
+
+/** The SNAT addresses of a Gateway with `external.nodeAddress`. No two Gateways share one, because agents end connections by this address. */
+export const nodeGatewayAddresses = (number: number): readonly string[] =>
+  Object.values(addressesAt(internalRanges.nodeGateways, number));

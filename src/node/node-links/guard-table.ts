@@ -1,0 +1,79 @@
+/**
+ * Protects the node from the links that carry a tenant's outside traffic. The namespace of a link filters by the addresses that the API knows.
+ * This table closes what only the node's kernel knows, such as a second address of the node, and limits the connections of each link.
+ */
+
+import { cables, ipOf, quoted, set } from '../../kernel/nft.ts';
+import { type Table, table } from '../../kernel/objects.ts';
+import type { NamedChain, NamedSet } from '../../kernel/table-content.ts';
+import { familyOf } from '../../net/address.ts';
+import { hybridDevice } from '../../net/hybrid.ts';
+import type { LinkedPort, NodeLink } from './node-links.ts';
+
+/** A link with egress or with relay ports. */
+export interface GuardedLink extends Pick<NodeLink, 'devices' | 'egress'> {
+  /** The cluster Services of the link. They may have endpoints anywhere, also on this node. */
+  readonly ports?: readonly LinkedPort[];
+  /** Connections in each direction; `undefined` means no limit. */
+  readonly limit: number | undefined;
+}
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/**
+ * The table. It has named parts, so the counts of connections survive its changes and a restart of the agent.
+ * @param interfaces the node's interfaces into attached Vpcs
+ */
+export function guardTableOf(links: readonly GuardedLink[], interfaces: readonly string[]): Table {
+  const sets = new Map<string, NamedSet>();
+  const chains = new Map<string, NamedChain>();
+  /** Counts a connection at its first packet. An element keeps the limit with which it was added, so each limit has its own set. */
+  const limitRules = (side: 'iif' | 'oif', limit: number | undefined): readonly string[] => {
+    if (limit === undefined) return [];
+    const name = `connections-${side}-${limit}`;
+    sets.set(name, { declaration: 'type iface_index; size 65535; flags dynamic;', isMemory: true });
+    return [`ct status & confirmed == 0 add @${name} { meta ${side} ct count over ${limit} } counter drop`];
+  };
+  const jumps: Record<'input' | 'from' | 'to', string[]> = { input: [], from: [], to: [] };
+  for (const { devices, egress, ports = [], limit } of links) {
+    const addChain = (purpose: keyof typeof jumps, rules: readonly string[]): void => {
+      chains.set(`${purpose}-${devices.cable}`, { rules });
+      jumps[purpose].push(`"${devices.cable}" : jump ${purpose}-${devices.cable}`);
+    };
+    addChain('to', limitRules('oif', limit));
+    if (!egress) continue;
+    addChain('input', [...clusterServiceRules(ports), 'counter drop']);
+    addChain('from', [
+      ...clusterServiceRules(ports),
+      // NodePorts, host ports and load balancer addresses, which the node would forward into other Vpcs.
+      'ct status dnat counter drop',
+      `oifname ${quoted([...interfaces, hybridDevice])} counter drop`,
+      ...limitRules('iif', limit),
+    ]);
+  }
+  const dispatch = (key: string, elements: readonly string[]): readonly string[] =>
+    elements.length === 0 ? [] : [`ct state new ${key} vmap ${set(elements)}`];
+  // After the other filters, so that what they drop is not counted. The kernel applies no NAT to invalid packets.
+  const invalid = `ct state invalid iifname ${cables} drop`;
+  chains.set('input', {
+    hook: 'type filter hook input priority 20; policy accept;',
+    rules: [invalid, ...dispatch('iifname', jumps.input)],
+  });
+  chains.set('forward', {
+    hook: 'type filter hook forward priority 20; policy accept;',
+    rules: [invalid, ...dispatch('iifname', jumps.from), ...dispatch('oifname', jumps.to)],
+  });
+  return {
+    ...table('subnetes-link-guard', []),
+    content: { sets, chains, elements: [] },
+    needs: 'The kernel needs the module nft_connlimit.',
+  };
+}
+
+function clusterServiceRules(ports: readonly LinkedPort[]): readonly string[] {
+  const addresses = [...new Set(ports.map(({ address }) => address))];
+  return families.flatMap((family) => {
+    const own = addresses.filter((address) => familyOf(address) === family);
+    return own.length === 0 ? [] : [`ct original ${ipOf(family)} daddr ${set(own)} accept`];
+  });
+}

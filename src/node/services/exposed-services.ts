@@ -1,0 +1,84 @@
+/**
+ * Where a node forwards the NodePorts and load balancer addresses of a Service that a private Vpc exposes. Connections with SNAT go through the
+ * service link, which reaches the endpoints on all nodes. Connections that keep the client's address go through the node link, because that is
+ * where the Vpc's router sends the answers.
+ */
+
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { keyOf } from '../../model/meta.ts';
+import { type Cidr, formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
+import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { serviceLinkRanges } from '../../topology/addressing/service-links.ts';
+import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
+import { isOnGateway, keepsClientAddresses } from '../../topology/services/answer-paths.ts';
+import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
+import { relaysOf, throughRelays } from '../../topology/services/relay-ports.ts';
+import { nearest, type ServiceRoute } from '../../topology/services/services.ts';
+import { affinityOf, canonical, type Forward, hidden, orDropped, targets } from './ways.ts';
+
+/** The ranges that mean something else inside a Vpc. A client from one of them gets SNAT, or it would pass as a pod and get no answer. */
+const rangesInside: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
+  name: 'rangesInside',
+  compute: (world, vpc) =>
+    outermost(
+      parseCidrs([
+        ...linkLocalAndInternal,
+        ...serviceLinkRanges(world, vpc),
+        ...(configOf(world)?.spec.serviceCidrs ?? []),
+        ...world.list(subnetsOfVpc, vpc).flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []),
+        ...(world.derive(reachedByVpc, '').get(vpc) ?? []).flatMap(({ cidrs }) => cidrs),
+        ...(world.get('Vpc', vpc)?.spec.staticRoutes ?? []).flatMap(({ destination }) => destination ?? []),
+      ]),
+    ),
+};
+
+/** The forwards of one port of an exposed Service that has endpoints. Its ClusterIP and its `externalIPs` stay inside the Vpc. */
+export function exposedForwards(
+  world: World<Inputs>,
+  node: string,
+  vpc: string,
+  service: ServiceFacts,
+  route: ServiceRoute,
+): readonly Forward[] {
+  const { family, protocol, port, nodePort } = route;
+  const common = { family, protocol, ...waysOf(world, node, vpc, service, route) };
+  const balanced = isOnGateway(world, service)
+    ? []
+    : outerAddressesAt(world, service, route).filter((address) => service.ingressIPs.includes(address));
+  return [
+    ...canonical(balanced, family).map((address) => ({ ...common, address, port })),
+    ...(nodePort === undefined
+      ? []
+      : [{ ...common, port: nodePort, ...(family === 'ipv4' && { leadsToHosts: true as const }) }]),
+  ];
+}
+
+function waysOf(
+  world: World<Inputs>,
+  node: string,
+  vpc: string,
+  service: ServiceFacts,
+  route: ServiceRoute,
+): Pick<Forward, 'inside' | 'outside'> {
+  const { link, serviceLink } = world.get('Vpc', vpc) ?? {};
+  if (link === undefined || serviceLink === undefined) return { inside: 'drop', outside: 'drop' };
+  const key = keyOf(service.meta);
+  const affine = affinityOf(service, route);
+  const relays = world.derive(relaysOf, vpc, 'exposedServices');
+  const onThisNode = { ...route, local: route.local.filter((backend) => backend.node === node) };
+  const { cluster, local } = throughRelays(relays, key, onThisNode, serviceLink);
+  const inside = orDropped(hidden(targets(nearest(world, node, cluster)), affine));
+  if (!service.externalLocal) return { inside, outside: inside };
+  if (!onThisNode.local.every((backend) => keepsClientAddresses(world, node, vpc, key, backend)))
+    return { inside, outside: orDropped(hidden(targets(local), affine)) };
+  const sources = world
+    .derive(rangesInside, vpc)
+    .filter(({ family }) => family === route.family)
+    .map(formatCidr);
+  const to = targets(throughRelays(relays, key, onThisNode, link).local);
+  return { inside, outside: orDropped({ to, affine, hidden: false, withSnat: { sources, to: targets(local) } }) };
+}

@@ -1,0 +1,49 @@
+/** Policies and shared Services. The client's ACLs see a relay port in place of the endpoint, and the endpoint's ACLs see the client's alias. */
+
+import { defaultName } from '../api/index.ts';
+import { type PodSetFacts, podSetKey } from '../model/policies/pod-sets.ts';
+import { serviceLinkName } from '../model/port-names.ts';
+import type { Family } from '../net/address.ts';
+import { cableOf } from '../net/link-addresses.ts';
+import { sharingVpcs } from '../topology/addressing/service-links.ts';
+import { nodeLinkNumber } from '../topology/claims/node-link-numbers.ts';
+import { isOn, setsOfPod } from '../topology/policies/pod-set-members.ts';
+import { relaysOf } from '../topology/services/relay-ports.ts';
+import { clientsOfVpc } from '../topology/services/shared-services.ts';
+import { concerns } from './cluster-service-matches.ts';
+import type { PolicyView, Traffic, TrafficMatch } from './policy-view.ts';
+import { ipOf } from './rows.ts';
+
+/**
+ * For an egress rule in the default Vpc: the relay ports of the endpoints that the rule is about.
+ * @param own the match for the subject's ports
+ */
+export function relayMatches(view: PolicyView, traffic: Traffic, own: string): readonly TrafficMatch[] {
+  const { world } = view;
+  if (view.vpc !== defaultName || traffic.peers.length + traffic.ports.length === 0) return [];
+  return world.derive(sharingVpcs, '').flatMap((vpc) => {
+    const link = world.derive(nodeLinkNumber, serviceLinkName(vpc));
+    if (link === undefined) return [];
+    const relays = [...world.derive(relaysOf, vpc, 'sharedServices').values()].filter((relay) =>
+      concerns(view, traffic, relay.protocol, relay),
+    );
+    return (['ipv4', 'ipv6'] as const).flatMap((family) => {
+      const ports = relays
+        .filter((relay) => relay.family === family)
+        .map(({ protocol, relayPort }) => `${protocol.toLowerCase()}.dst == ${relayPort}`);
+      if (ports.length === 0) return [];
+      const match = `${own} && ${ipOf(family)}.dst == ${cableOf(link).link[family]} && (${ports.join(' || ')})`;
+      return [{ name: `shared/${vpc}/${family}`, match }];
+    });
+  });
+}
+
+/** For an ingress rule in a Vpc that shares Services: the aliases of the clients that are in a set of pods. */
+export function clientAliases({ world, vpc }: PolicyView, set: PodSetFacts, family: Family): readonly string[] {
+  const clients = world.derive(clientsOfVpc, vpc).filter((client) => client.family === family);
+  if (clients.length === 0) return [];
+  const key = podSetKey(set);
+  return clients
+    .filter(({ pod }) => world.derive(setsOfPod, pod).some((each) => each.set === key && isOn(each)))
+    .map(({ alias }) => alias);
+}

@@ -1,0 +1,38 @@
+/** What a plan changes about the private ranges, exposed Services and shared Services of private Vpcs. */
+
+import { keyOf } from '../../../model/meta.ts';
+import { isWithin } from '../../../net/cidr.ts';
+import { hasServiceLink } from '../../../topology/addressing/service-links.ts';
+import { placeOfPod } from '../../../topology/services/node-doors.ts';
+import { servedBy } from '../../doors.ts';
+import type { Simulation } from '../../simulation.ts';
+import { openingsOfService, privateRangesOfPod } from '../../through-nodes.ts';
+import { gain, lose, type PlanFeature, without } from '../feature.ts';
+
+function openingsOfPod(cluster: Simulation, key: string): readonly string[] {
+  const { world } = cluster;
+  const pod = world.get('Pod', key);
+  if (!pod || !world.derive(hasServiceLink, placeOfPod(world, pod)?.vpc ?? '')) return [];
+  const services = new Set(servedBy(cluster, pod).map(({ service }) => keyOf(service.meta)));
+  return [...services].flatMap((service) =>
+    openingsOfService(world, service).map((how) => `${how}, at Service ${service}`),
+  );
+}
+
+/** The ranges of one list that no range of the other contains. */
+const notCovered = (ranges: readonly string[], others: readonly string[]): readonly string[] =>
+  ranges.filter((range) => !others.some((other) => isWithin(range, other)));
+
+export const throughNodesPlan: PlanFeature = {
+  *podEffects({ before, after }, pod) {
+    const oldRanges = privateRangesOfPod(before.world, pod) ?? [];
+    // A pod that no longer uses a node's address has an effect about its egress instead.
+    const newRanges = privateRangesOfPod(after.world, pod) ?? oldRanges;
+    for (const range of notCovered(newRanges, oldRanges))
+      yield gain(`may reach the private range ${range} with a node's address`);
+    for (const range of notCovered(oldRanges, newRanges)) yield lose(`can no longer reach the private range ${range}`);
+    const [was, is] = [openingsOfPod(before, pod), openingsOfPod(after, pod)];
+    for (const how of without(is, was)) yield gain(`are reached ${how}`);
+    for (const how of without(was, is)) yield lose(`are no longer reached ${how}`);
+  },
+};

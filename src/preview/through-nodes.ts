@@ -1,0 +1,35 @@
+/** What a private Vpc has opened through the nodes, for `plan` and `why`. */
+
+import { ipOfPod } from '../model/addressing/pod-ip.ts';
+import type { Inputs } from '../model/facts.ts';
+import type { World } from '../store/store.ts';
+import { hasNodePorts } from '../topology/addressing/join-network.ts';
+import { egressOfInterface } from '../topology/egress/egress-paths.ts';
+import { placeOfPod } from '../topology/services/node-doors.ts';
+import { listingVpcOf } from '../topology/services/offered-services.ts';
+import { clientNamespacesOf } from '../topology/services/shared-services.ts';
+
+/** How clients outside of its Vpc reach a Service, as phrases that follow "is reached". */
+export function openingsOfService(world: World<Inputs>, key: string): readonly string[] {
+  const sharing = listingVpcOf(world, key, 'sharedServices');
+  const namespaces = sharing === undefined ? [] : clientNamespacesOf(world, sharing, key);
+  return [
+    ...(listingVpcOf(world, key, 'exposedServices') === undefined ? [] : ['from outside through the nodes']),
+    ...namespaces.map((namespace) => `from namespace ${namespace} in Vpc default`),
+  ];
+}
+
+/** The entries of `allowedPrivateCidrs` that apply to a pod; `undefined` unless it leaves a private Vpc with a node's address. */
+export function privateRangesOfPod(world: World<Inputs>, key: string): readonly string[] | undefined {
+  const pod = world.get('Pod', key);
+  const ip = pod && ipOfPod(world, pod.meta);
+  const vpc = pod && world.get('Vpc', placeOfPod(world, pod)?.vpc ?? '');
+  if (ip === undefined || !vpc || world.derive(hasNodePorts, vpc.meta.name)) return undefined;
+  const usesNode = world
+    .derive(egressOfInterface, ip)
+    .some(
+      ({ through, gateways }) =>
+        through === 'node' || gateways.some(({ name }) => world.get('Gateway', name)?.spec.external.nodeAddress),
+    );
+  return usesNode ? (vpc.spec.allowedPrivateCidrs ?? []) : undefined;
+}

@@ -1,0 +1,143 @@
+// What a private Vpc may do through the nodes, and what users are told about it. No packet is sent here.
+import assert from 'node:assert/strict';
+import { openedSubnets } from '../../../operator/cli/install/opened-subnets.ts';
+import { throughNodesView } from '../../../src/explain/features/through-nodes.ts';
+import { isInRanges } from '../../../src/net/cidr.ts';
+import { closedDoors } from '../../../src/preview/doors.ts';
+import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
+import { openDestinations, whyClosed } from '../../../src/topology/egress/open-destinations.ts';
+import { campus, History } from '../../support/topology/history.ts';
+
+const named = (name: string): string => `namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ${name}}}`;
+const subnet = (egress: string): string =>
+  `Subnet red {vpc: red, cidrs: [10.1.0.0/24], ${named('red')}, egress: {${egress}}}`;
+const web = (namespace: string, type = 'NodePort'): string =>
+  `Service ${namespace}/web {type: ${type}, selector: {app: web}, clusterIPs: [10.96.0.9], ports: [{port: 80}]}`;
+const exposed = 'exposedServices: [{namespace: red, name: web}]';
+const shared = `sharedServices: [{namespace: red, name: web, ${named('ingress')}}]`;
+
+const start = (): History =>
+  History.of(
+    ...campus,
+    'Namespace red',
+    'Namespace ingress',
+    'Vpc red {}',
+    subnet('mode: Distributed'),
+    'Pod red/web {nodeName: n1} with {labels: {app: web}}',
+    web('red'),
+  );
+
+describe('a private Vpc through the nodes', () => {
+  it('has public addresses open, private ones once they are listed, and the cluster never', () => {
+    const publicOnes = ['203.0.113.7', '2001:db8::7'];
+    const privateOnes = ['10.9.0.1', '100.70.0.1', '172.30.0.254', '192.168.0.1', 'fd30::254', '64:ff9b::a09:1'];
+    const never = [
+      '172.30.0.11',
+      'fd30::11',
+      '10.96.0.1',
+      'fd96::1',
+      '10.244.0.9',
+      '100.64.0.2',
+      '169.254.140.7',
+      'fe80::7',
+      '127.0.0.1',
+      '224.0.0.9',
+    ];
+    const openIn = ({ now: { world } }: History) =>
+      [...publicOnes, ...privateOnes, ...never].filter((address) => {
+        const isOpen = isInRanges(world.derive(openDestinations, 'red'), address);
+        assert.equal(whyClosed(world, 'red', address) === undefined, isOpen, address);
+        return isOpen;
+      });
+    assert.deepEqual(openIn(start()), publicOnes);
+    assert.deepEqual(openIn(start().apply('Vpc red {allowedPrivateCidrs: [10.0.0.0/8]}')), [...publicOnes, '10.9.0.1']);
+    assert.deepEqual(openIn(start().apply('Vpc red {allowedPrivateCidrs: [0.0.0.0/0, "::/0"]}')), [
+      ...publicOnes,
+      ...privateOnes,
+    ]);
+  });
+
+  it('never leaves without SNAT', () => {
+    const history = start().apply('Gateway edge {vpc: red, external: {nodeAddress: true}}');
+    for (const field of ['snat: Disabled', 'snatExceptions: [10.9.0.0/16]']) {
+      assert.match(history.apply(subnet(`mode: Distributed, ${field}`)).says('Subnet/red'), /^NotAttached/);
+      assert.match(
+        history.apply(subnet(`mode: Centralized, gateways: [edge], ${field}`)).says('Subnet/red'),
+        /^RefNotPermitted: Gateway edge .* always applies SNAT/,
+      );
+    }
+  });
+
+  it('exposes only its own Services with NodePorts', () => {
+    const history = start().apply(`Vpc red {${exposed}}`);
+    assert.deepEqual(history.status('Vpc/red').exposedServices, ['red/web']);
+    assert.match(history.apply(web('red', 'ClusterIP')).says('Vpc/red'), /has type ClusterIP/);
+    const other = history.apply(`Vpc blue {${exposed}, ${shared}}`);
+    assert.match(other.says('Vpc/blue'), /^ServiceOutOfReach/);
+    assert.deepEqual(
+      [other.status('Vpc/blue').exposedServices, other.status('Vpc/blue').sharedServices],
+      [undefined, undefined],
+    );
+  });
+
+  it('shows in plan and why what it opens, and which policy closes a NodePort', () => {
+    const closed = start();
+    const open = closed.apply(`Vpc red {${exposed}, ${shared}, allowedPrivateCidrs: [10.9.0.0/16]}`);
+    const effects = (before: History, after: History) => [
+      ...throughNodesPlan.podEffects!({ before: before.now, after: after.now }, 'red/web'),
+    ];
+    assert.deepEqual(
+      effects(closed, open).map(({ effect }) => effect),
+      [
+        "may reach the private range 10.9.0.0/16 with a node's address",
+        'are reached from outside through the nodes, at Service red/web',
+        'are reached from namespace ingress in Vpc default, at Service red/web',
+      ],
+    );
+    assert.deepEqual(
+      effects(open, closed).map(({ loss }) => loss),
+      [true, true, true],
+    );
+    const why = (id: string) =>
+      throughNodesView.why!.read({ world: open.now.world, objects: open.now.objects, hidden: new Set() }, id)
+        .throughNodes ?? '';
+    assert.match(why('Pod/red/web'), /public addresses and 10\.9\.0\.0\/16/);
+    assert.match(why('Service/red/web'), /from outside through the nodes/);
+    const closedBy = (cidr: string) =>
+      closedDoors(
+        open.apply(
+          `NetworkPolicy red/in {podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{ipBlock: {cidr: ${cidr}}}]}]}`,
+        ).now,
+        'red/web',
+      ).length;
+    assert.deepEqual([closedBy('203.0.113.0/24'), closedBy('169.254.32.0/19')], [1, 0]);
+  });
+
+  it('gives a claim only what its class grants', () => {
+    const vpcClass = (more: string) =>
+      `VpcClass cloud {ranges: [{cidr: 10.64.0.0/16, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 256}, ${more}}`;
+    const history = History.of(...campus, vpcClass(''), 'Namespace shop with {labels: {subnetes.io/vpc-class: cloud}}');
+    for (const field of ['exposedServices: [web]', 'sharedServices: [web]', 'subnets: [{name: pods, egress: Nodes}]'])
+      assert.match(
+        history.apply(`VpcClaim shop/main {${field}}`).says('VpcClaim/shop/main'),
+        /^RefNotPermitted: VpcClass cloud does not grant/,
+      );
+    const granted = history.apply(
+      vpcClass('grants: {exposedServices: true}, gateway: {external: {nodeAddress: true}}'),
+      'VpcClaim shop/main {exposedServices: [web]}',
+    );
+    assert.match(granted.says('VpcClaim/shop/main'), /Service shop\/web \(exposedServices\) not found.* -n shop$/);
+    const served = granted.apply(web('shop'));
+    assert.match(served.says('VpcClaim/shop/main'), /^Ready/);
+    assert.deepEqual(served.status('VpcClaim/shop/main').addresses, ['172.30.0.11', 'fd30::11']);
+  });
+
+  it('is announced before an upgrade if an earlier release refused its Subnet', () => {
+    const status = { conditions: [{ type: 'Accepted', status: 'False', reason: 'NotAttached' }] };
+    const warnings = ({ now }: History) =>
+      openedSubnets([...now.objects].map(([id, object]) => (id === 'Subnet/red' ? { ...object, status } : object)));
+    assert.match(warnings(start())[0]?.message ?? '', /Subnet red .* will begin to work/);
+    assert.deepEqual(warnings(start().apply(subnet('mode: Distributed, snat: Disabled'))), []);
+    assert.deepEqual(openedSubnets([...start().now.objects.values()]), []);
+  });
+});
