@@ -234,6 +234,29 @@ spec:
                   enum:
                     - Enabled
                     - Disabled
+                snatService:
+                  type: object
+                  description: A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+                  properties:
+                    namespace:
+                      type: string
+                      description: The namespace of the Service, for example kube-system.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    name:
+                      type: string
+                      description: The name of the Service, for example kube-dns.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                  required:
+                    - namespace
+                    - name
                 snatAddresses:
                   type: array
                   description: The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
@@ -262,6 +285,12 @@ spec:
                 - rule: "!has(self.snatAddresses) || self.snat == 'Enabled'"
                   fieldPath: .snatAddresses
                   message: "snat: Disabled does not use snatAddresses: remove snatAddresses, or write snat: Enabled"
+                - rule: "!has(self.snatService) || self.snat == 'Enabled'"
+                  fieldPath: .snatService
+                  message: "snat: Disabled does not use snatService: remove snatService, or write snat: Enabled"
+                - rule: "!has(self.snatService) || !has(self.snatAddresses)"
+                  fieldPath: .snatService
+                  message: "snatService and snatAddresses both choose the source address: remove one of them"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -276,7 +305,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63

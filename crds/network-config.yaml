@@ -243,7 +243,7 @@ spec:
                   maximum: 9216
                 podCidrs:
                   type: array
-                  description: The ranges of the Subnet named default, which the controller creates once; at most one of each family.
+                  description: The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet.
                   default:
                     - 10.244.0.0/16
                     - fd00:10:244::/64
@@ -484,7 +484,7 @@ spec:
                       maximum: 20
                 mirroring:
                   type: object
-                  description: Which destinations MirrorSessions may copy to, besides pods of their own namespace.
+                  description: Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
                   default:
                     nodeInterfaces: Denied
                   properties:
@@ -572,6 +572,88 @@ spec:
                               - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                                 message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                           x-kubernetes-list-type: atomic
+                    nodeMirror:
+                      type: object
+                      description: Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+                      properties:
+                        nodeSelector:
+                          type: object
+                          description: Selects the nodes; an empty selector selects all.
+                          properties:
+                            matchLabels:
+                              type: object
+                              description: Labels that an object must have with exactly these values.
+                              maxProperties: 32
+                              additionalProperties:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-validations:
+                                - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                  message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            matchExpressions:
+                              type: array
+                              description: Conditions that an object's labels must all meet.
+                              maxItems: 16
+                              items:
+                                type: object
+                                description: One condition on one label.
+                                properties:
+                                  key:
+                                    type: string
+                                    description: The label's key.
+                                    maxLength: 317
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                        message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  operator:
+                                    type: string
+                                    description: How the label's value relates to the values.
+                                    enum:
+                                      - In
+                                      - NotIn
+                                      - Exists
+                                      - DoesNotExist
+                                  values:
+                                    type: array
+                                    description: The values of In and NotIn; absent otherwise.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                  - key
+                                  - operator
+                                x-kubernetes-validations:
+                                  - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                    message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                  - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                    message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                              x-kubernetes-list-type: atomic
+                        interface:
+                          type: string
+                          description: The name of the interface that shows the copies. No MirrorSession can use this name.
+                          default: mirror0
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^mirror[0-9]{1,3}$')
+                              message: "is not a name for a mirror: write mirror and a number, for example mirror0"
+                        direction:
+                          type: string
+                          description: "The direction of the copied packets, seen from the pods: Ingress is what they receive."
+                          default: Both
+                          enum:
+                            - Ingress
+                            - Egress
+                            - Both
+                      required:
+                        - nodeSelector
                     sessionsPerNamespace:
                       type: integer
                       description: How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
@@ -652,7 +734,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63

@@ -258,7 +258,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -773,7 +773,7 @@ spec:
                     properties:
                       session:
                         type: string
-                        description: The MirrorSession, as namespace/name.
+                        description: The MirrorSession, as namespace/name; NetworkConfig/default stands for the mirror of the whole node.
                         maxLength: 317
                       state:
                         type: string

@@ -154,7 +154,7 @@ spec:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run.
+                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended.
                   default: []
                   maxItems: 2
                   items:
@@ -870,6 +870,40 @@ spec:
                                 message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
                               - rule: "!isCIDR(self) || string(cidr(self)) == self"
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                          ports:
+                            type: array
+                            description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                            minItems: 1
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: Ports of one transport protocol.
+                              properties:
+                                protocol:
+                                  type: string
+                                  description: The transport protocol.
+                                  enum:
+                                    - TCP
+                                    - UDP
+                                    - SCTP
+                                port:
+                                  type: integer
+                                  description: The destination port, or the first of a range; absent means all ports of the protocol.
+                                  minimum: 1
+                                  maximum: 65535
+                                endPort:
+                                  type: integer
+                                  description: The last destination port of a range.
+                                  minimum: 1
+                                  maximum: 65535
+                              required:
+                                - protocol
+                              x-kubernetes-validations:
+                                - rule: "!has(self.endPort) || has(self.port)"
+                                  message: "endPort needs port: write the first port of the range as port, the last as endPort"
+                                - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
+                                  message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
+                            x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                           - rule: has(self.subnet) != has(self.cidr)
                             message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
@@ -1034,7 +1068,7 @@ spec:
                   message: "podSelector needs namespaceSelector: add namespaceSelector, {} for all namespaces, or remove podSelector"
                 - rule: self.routerAdvertisements.mode == 'Disabled' || self.cidrs.exists(c, isCIDR(c) && cidr(c).ip().family() == 6)
                   fieldPath: .routerAdvertisements.mode
-                  message: "needs an IPv6 range in cidrs: write mode: Disabled, or create a Subnet with an IPv6 range"
+                  message: "needs an IPv6 range in cidrs: write mode: Disabled, or add an IPv6 range to cidrs"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -1049,7 +1083,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1355,12 +1389,12 @@ spec:
             - rule: "!has(oldSelf.spec.vpc) || (has(self.spec.vpc) && self.spec.vpc == oldSelf.spec.vpc) || (has(oldSelf.spec.physical) && has(oldSelf.status) && !has(oldSelf.status.router) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.vpc
               message: "can't be changed, because IPs hold addresses here: create another Subnet in the other Vpc"
-            - rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() == oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() == oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))"
+            - rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() >= oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() >= oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))"
               fieldPath: .spec.cidrs
-              message: "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order: for a smaller range, another range or another family, create a second Subnet with the same selectors, delete this one, and recreate its pods"
+              message: "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods"
             - rule: self.spec.cidrs == oldSelf.spec.cidrs || !has(oldSelf.status) || !has(oldSelf.status.gateways) || has(oldSelf.status.cidrs)
               fieldPath: .spec.cidrs
               message: "can't be changed before the controller has written status.cidrs: finish the upgrade of Subnetes first"
-            - rule: "(has(oldSelf.spec.gateways) ? has(self.spec.gateways) && self.spec.gateways == oldSelf.spec.gateways : !has(self.spec.gateways) || (has(oldSelf.status) && has(oldSelf.status.gateways) && self.spec.gateways == oldSelf.status.gateways)) || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
+            - rule: "(has(oldSelf.spec.gateways) ? has(self.spec.gateways) && self.spec.gateways == oldSelf.spec.gateways : !has(self.spec.gateways) || (has(oldSelf.status) && has(oldSelf.status.gateways) && self.spec.gateways == oldSelf.status.gateways)) || (has(oldSelf.status) && has(oldSelf.status.gateways) && oldSelf.status.gateways.size() == 1 && ((has(self.spec.gateways) && oldSelf.status.gateways[0] in self.spec.gateways) || ((!has(self.spec.gateways) || self.spec.gateways.all(g, g.contains(':') != oldSelf.status.gateways[0].contains(':'))) && (!has(oldSelf.spec.gateways) || !(oldSelf.status.gateways[0] in oldSelf.spec.gateways))))) || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.gateways
               message: "can't be changed, because pods have them as their default routes: create another Subnet"

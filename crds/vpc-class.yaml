@@ -563,6 +563,40 @@ spec:
                             message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
                           - rule: "!isCIDR(self) || string(cidr(self)) == self"
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                      ports:
+                        type: array
+                        description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                        minItems: 1
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: Ports of one transport protocol.
+                          properties:
+                            protocol:
+                              type: string
+                              description: The transport protocol.
+                              enum:
+                                - TCP
+                                - UDP
+                                - SCTP
+                            port:
+                              type: integer
+                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              minimum: 1
+                              maximum: 65535
+                            endPort:
+                              type: integer
+                              description: The last destination port of a range.
+                              minimum: 1
+                              maximum: 65535
+                          required:
+                            - protocol
+                          x-kubernetes-validations:
+                            - rule: "!has(self.endPort) || has(self.port)"
+                              message: "endPort needs port: write the first port of the range as port, the last as endPort"
+                            - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
+                              message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
+                        x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                       - rule: has(self.subnet) != has(self.cidr)
                         message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
@@ -682,7 +716,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63

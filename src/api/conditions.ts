@@ -23,6 +23,8 @@ export interface Verdict {
 export type Verdicts = Readonly<Record<ConditionType, Verdict>> & {
   /** A further condition that is present only while older pods run in another Vpc than the one that selects them. It does not affect `Ready`. */
   readonly PodsElsewhere?: Verdict;
+  /** A further condition of a NetworkConfig with `mirroring.nodeMirror`. It does not affect `Ready`. */
+  readonly NodesMirrored?: Verdict;
 };
 
 /** What conditions depend on besides the verdicts. */
@@ -49,6 +51,7 @@ export function buildConditions(verdicts: Verdicts, context: ConditionContext): 
   const ready = cause ?? verdicts.Ready;
   const built = conditionTypes.map((type) => condition(type, type === 'Ready' ? ready : verdicts[type], context));
   if (verdicts.PodsElsewhere) built.push(condition('PodsElsewhere', verdicts.PodsElsewhere, context));
+  if (verdicts.NodesMirrored) built.push(condition('NodesMirrored', verdicts.NodesMirrored, context));
   if (ready.status === 'True') return built;
   const extra = isEndedByPerson(ready.reason) ? 'Stalled' : 'Reconciling';
   return [...built, condition(extra, { ...ready, status: 'True' }, context)];

@@ -1,7 +1,7 @@
 // Generated from crds/schemas by `make generate`: do not edit.
 import type { ApiObjectMetadata } from 'cdk8s';
 import type { Construct } from 'constructs';
-import type { LabelSelector } from '../api/generated/types.ts';
+import type { LabelSelector, ServiceName } from '../api/generated/types.ts';
 import { apiVersion } from '../api/group.ts';
 import type { Gateway } from './gateway.ts';
 import { NetworkResource } from './network-resource.ts';
@@ -34,6 +34,10 @@ export interface EgressSpecProps {
    * Whether packets leave with an address of the Gateway; with Disabled they keep the pod's own address, to which hosts outside can then connect. Default: "Enabled".
    */
   readonly snat?: 'Enabled' | 'Disabled';
+  /**
+   * A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+   */
+  readonly snatService?: ServiceName;
   /**
    * The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
    */

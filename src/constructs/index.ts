@@ -65,6 +65,7 @@ export {
   type NetworkConfigDatabaseProps,
   type NetworkConfigDnsProps,
   type NetworkConfigMirroringProps,
+  type NetworkConfigNodeMirrorProps,
   type NetworkConfigProps,
   type NetworkConfigSpecProps,
 } from './network-config.ts';

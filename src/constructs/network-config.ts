@@ -30,7 +30,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly mtu?: number;
   /**
-   * The ranges of the Subnet named default, which the controller creates once; at most one of each family. Default: ["10.244.0.0/16","fd00:10:244::/64"].
+   * The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
    */
   readonly podCidrs?: readonly string[];
   /**
@@ -86,7 +86,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly bfd?: NetworkConfigBfdProps;
   /**
-   * Which destinations MirrorSessions may copy to, besides pods of their own namespace. Default: {"nodeInterfaces":"Denied"}.
+   * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods. Default: {"nodeInterfaces":"Denied"}.
    */
   readonly mirroring?: NetworkConfigMirroringProps;
   /**
@@ -184,7 +184,7 @@ export interface NetworkConfigBfdProps {
 }
 
 /**
- * Which destinations MirrorSessions may copy to, besides pods of their own namespace.
+ * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
  */
 export interface NetworkConfigMirroringProps {
   /**
@@ -200,9 +200,31 @@ export interface NetworkConfigMirroringProps {
    */
   readonly namespaceSelector?: LabelSelector;
   /**
+   * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+   */
+  readonly nodeMirror?: NetworkConfigNodeMirrorProps;
+  /**
    * How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
    */
   readonly sessionsPerNamespace?: number;
+}
+
+/**
+ * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+ */
+export interface NetworkConfigNodeMirrorProps {
+  /**
+   * Selects the nodes; an empty selector selects all.
+   */
+  readonly nodeSelector: LabelSelector;
+  /**
+   * The name of the interface that shows the copies. No MirrorSession can use this name. Default: "mirror0".
+   */
+  readonly interface?: string;
+  /**
+   * The direction of the copied packets, seen from the pods: Ingress is what they receive. Default: "Both".
+   */
+  readonly direction?: 'Ingress' | 'Egress' | 'Both';
 }
 
 /**

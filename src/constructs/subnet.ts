@@ -1,7 +1,7 @@
 // Generated from crds/schemas by `make generate`: do not edit.
 import type { ApiObjectMetadata } from 'cdk8s';
 import type { Construct } from 'constructs';
-import type { LabelSelector } from '../api/generated/types.ts';
+import type { LabelSelector, PortRange } from '../api/generated/types.ts';
 import { apiVersion } from '../api/group.ts';
 import type { Gateway } from './gateway.ts';
 import { NetworkResource } from './network-resource.ts';
@@ -25,7 +25,7 @@ export interface SubnetSpecProps {
    */
   readonly physical?: SubnetPhysicalProps;
   /**
-   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run. Default: [].
+   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended. Default: [].
    */
   readonly cidrs?: readonly string[];
   /**
@@ -260,6 +260,10 @@ export interface SubnetPeerProps {
    * All addresses of this range.
    */
   readonly cidr?: string;
+  /**
+   * The ports of the pods to which this source may connect; absent means every protocol and port.
+   */
+  readonly ports?: readonly PortRange[];
 }
 
 /**

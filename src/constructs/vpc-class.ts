@@ -1,7 +1,7 @@
 // Generated from crds/schemas by `make generate`: do not edit.
 import type { ApiObjectMetadata } from 'cdk8s';
 import type { Construct } from 'constructs';
-import type { LabelSelector, ServiceName } from '../api/generated/types.ts';
+import type { LabelSelector, PortRange, ServiceName } from '../api/generated/types.ts';
 import { apiVersion } from '../api/group.ts';
 import { NetworkResource } from './network-resource.ts';
 import type { Subnet } from './subnet.ts';
@@ -295,6 +295,10 @@ export interface SubnetPeerProps {
    * All addresses of this range.
    */
   readonly cidr?: string;
+  /**
+   * The ports of the pods to which this source may connect; absent means every protocol and port.
+   */
+  readonly ports?: readonly PortRange[];
 }
 
 /**

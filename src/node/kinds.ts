@@ -6,7 +6,7 @@ import { translateBorder } from './clusters/bridges.ts';
 import type { AgentInputs } from './facts.ts';
 import { translateChassis } from './host/chassis.ts';
 import { translateFlowExport } from './mirrors/flow-export.ts';
-import { translateMirrorSession } from './mirrors/mirror-session.ts';
+import { translateMirrorSession, translateWholeNodeMirror } from './mirrors/mirror-session.ts';
 import { translateLink } from './node-links/node-links.ts';
 import { translateSandbox } from './pods/sandbox.ts';
 import { translateAddressCheck } from './uplinks/address-checks.ts';
@@ -25,6 +25,7 @@ export const nodeKinds: readonly NodeKind[] = [
   { kind: 'Sandbox', translate: translateSandbox },
   { kind: 'Uplink', translate: translateUplink },
   { kind: 'MirrorSession', translate: translateMirrorSession },
+  { kind: 'NetworkConfig', translate: translateWholeNodeMirror },
   { kind: 'FlowExport', translate: translateFlowExport },
   { kind: 'Vpc', translate: translateLink },
   { kind: 'VpcPeering', translate: translateBorder },

@@ -2,7 +2,7 @@
 import type { Inputs } from '../model/facts.ts';
 import type { PolicyPeer, PolicyPort, PolicyRule } from '../model/kubernetes/kubernetes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
-import { parseAddress } from '../net/address.ts';
+import { familyName, familyOf, parseAddress } from '../net/address.ts';
 import { contains, parseCidr } from '../net/cidr.ts';
 import type { World } from '../store/store.ts';
 import { isolatedBy } from '../topology/policies/pod-set-members.ts';
@@ -12,12 +12,22 @@ import { endpointsOfService, serviceRoutes } from '../topology/services/services
 import { type PolicyVerdict, policyVerdict } from './policy-verdict.ts';
 
 /** The cause and its cure, without a subject; `undefined` if names should be resolved. */
-export function withoutNames(world: World<Inputs>, pod: string, vpc: string, address: string): string | undefined {
+export function withoutNames(
+  world: World<Inputs>,
+  pod: string,
+  vpc: string,
+  addresses: readonly string[],
+): string | undefined {
   const service = dnsService(world);
   const listed = listedServices(world, vpc).some(({ namespace, name }) => `${namespace}/${name}` === service);
   if (!listed && !world.derive(isAroundDns, vpc))
     return `Vpc ${vpc} does not use Service ${service}. Add it to spec.clusterServices of the Vpc`;
-  const ruled = clusterRuleOnDns(world, pod, address, service);
+  // The kubelet's clusterDNS is usually the first ClusterIP alone.
+  const [resolver] = world.get('Service', service)?.clusterIPs ?? [];
+  const family = familyOf(resolver ?? '');
+  if (family && addresses.length > 0 && !addresses.some((address) => familyOf(address) === family))
+    return `the resolver ${resolver} (Service ${service}) has an ${familyName(family)} address, and the pod has none. Add an ${familyName(family)} range to spec.cidrs of the pod's Subnet and recreate the pod, unless its dnsConfig or the kubelet's clusterDNS names a resolver of its own family`;
+  const ruled = clusterRuleOnDns(world, pod, addresses[0] ?? '', service);
   if (ruled)
     return ruled.isAllowed
       ? undefined

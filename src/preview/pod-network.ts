@@ -1,37 +1,35 @@
 /** What the network is for one pod, in terms that people compare: where it is, whom it reaches, how it leaves, what limits it. */
 
-import { isPhysical } from '../model/addressing/physical.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { clusterPoliciesBySubject, floatingByTarget, ipsByTarget, targetKey } from '../model/indexes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import type { ClusterPolicyTier } from '../model/policies/cluster-network-policies.ts';
 import { compare } from '../model/precedence.ts';
-import { formatAddress } from '../net/address.ts';
-import { formatCidr } from '../net/cidr.ts';
+import { type Family, formatAddress } from '../net/address.ts';
 import type { World } from '../store/store.ts';
-import { addressesOf } from '../topology/addressing/ip.ts';
+import { addressesOf, missingFamilies, predatesSecondFamily } from '../topology/addressing/ip.ts';
 import { poolOf } from '../topology/addressing/subnet-pools.ts';
-import { acceptedSubnetsOf, subnetNetwork } from '../topology/addressing/subnets.ts';
+import { subnetNetwork } from '../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
 import { type EgressPath, egressOfInterface } from '../topology/egress/egress-paths.ts';
 import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { mirrorPlan } from '../topology/mirrors/mirrors.ts';
-import { peersOf } from '../topology/peerings/peerings.ts';
+import { mirrorOfNode } from '../topology/mirrors/node-mirror.ts';
 import { isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
 import { governingPolicies } from '../topology/qos/qos.ts';
-import { agreedPeeringsOf } from '../topology/services/remote-peerings.ts';
 import { type HybridReach, hybridReach } from './hybrid.ts';
 import { withoutNames } from './name-resolution.ts';
+import { type ReachedRanges, reachedRanges } from './reached-ranges.ts';
 
 /** The network of one pod. */
-export interface PodNetwork {
+export interface PodNetwork extends ReachedRanges {
   readonly vpc: string;
   readonly subnet: string;
   /** The pool of the Subnet that its addresses belong to, if any. */
   readonly pool?: string;
   readonly addresses: readonly string[];
-  /** Ranges of its Vpc, and of Vpcs that a VpcPeering connects, to which it can open connections, as far as Subnets decide. */
-  readonly reaches: readonly string[];
+  /** The family that its Subnet gained after the pod started, and in which the pod has no address. */
+  readonly missingFamily?: Family;
   /** Absent unless its Vpc has a hybrid overlay with peers. */
   readonly hybrid?: HybridReach;
   /** How it leaves the Vpc: `Distributed`, `None`, or what it leaves through; its floating address and its Egresses first. */
@@ -48,6 +46,8 @@ export interface PodNetwork {
   readonly limits: readonly string[];
   /** MirrorSessions that copy its packets. */
   readonly mirrors: readonly string[];
+  /** The interface to which its node copies the packets of all pods. */
+  readonly nodeMirror?: string;
   /** Floating addresses that lead to it. */
   readonly floating: readonly string[];
   /** Its additional interfaces. */
@@ -83,14 +83,17 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
   const { vpc, name: subnet } = network;
   const addresses = addressesOf(ip, network);
   const egressPaths = world.derive(egressOfInterface, keyOf(ip.meta));
-  const unresolved = withoutNames(world, key, vpc, addresses.map(formatAddress)[0] ?? '');
+  const unresolved = withoutNames(world, key, vpc, addresses.map(formatAddress));
+  const [missingFamily] = predatesSecondFamily(ip, network) ? missingFamilies(ip, network) : [];
+  const nodeMirror = world.derive(mirrorOfNode, pod.node)?.interface;
   const hybrid = hybridReach(world, vpc, pod.node, addresses.map(formatAddress));
   return {
     vpc,
     subnet,
     ...addresses.map((address) => poolOf(network, address)).find(({ pool }) => pool !== undefined),
     addresses: addresses.map(formatAddress),
-    reaches: reachable(world, vpc, subnet),
+    ...(missingFamily && { missingFamily }),
+    ...reachedRanges(world, subnet, addresses),
     ...(hybrid ? { hybrid } : {}),
     egress: egressPaths.map(pathText).join(', else '),
     egressPaths,
@@ -102,6 +105,7 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
     ...(unresolved === undefined ? {} : { withoutNames: unresolved }),
     limits: world.derive(governingPolicies, key).governing,
     mirrors: mirrorsOf(world, pod),
+    ...(nodeMirror !== undefined && { nodeMirror }),
     ...interfacesOf(world, pod),
   };
 }
@@ -149,35 +153,18 @@ function interfacesOf(world: World<Inputs>, pod: Inputs['Pod']): Pick<PodNetwork
   return { interfaces, floating };
 }
 
-/** Ranges of the Vpc that a Subnet's pods may connect to: not those of a Private Subnet that does not list it. */
-function reachable(world: World<Inputs>, vpc: string, from: string): readonly string[] {
-  const subnets = world.derive(acceptedSubnetsOf, vpc).filter((name) => {
-    const isolation = world.get('Subnet', name)?.spec.isolation;
-    return name === from || isolation?.mode !== 'Private' || isolation.allowFrom?.some(({ subnet }) => subnet === from);
-  });
-  const routes = world.get('Vpc', vpc)?.spec.staticRoutes ?? [];
-  return [
-    ...subnets.flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []),
-    ...routes.flatMap(({ destination, blackhole }) => (destination === undefined || blackhole ? [] : [destination])),
-    // Pods on a physical network have no way across a peering.
-    ...(isPhysical(world.get('Subnet', from)) ? [] : world.derive(peersOf, vpc)).flatMap(({ reached }) =>
-      reached.map(formatCidr),
-    ),
-    ...(isPhysical(world.get('Subnet', from)) ? [] : agreedPeeringsOf(world, vpc)).flatMap(({ peerCidrs }) =>
-      peerCidrs.map(formatCidr),
-    ),
-  ].sort();
-}
-
 /** `Gateway edge by Egress finance to 203.0.113.0/24`. */
-function pathText({ by, through, gateways, destinations, waiting }: EgressPath): string {
+function pathText({ by, through, gateways, destinations, waiting, service }: EgressPath): string {
   if (through !== 'gateways')
     return { node: 'Distributed', nothing: 'None', physical: 'the router of its physical network' }[through];
   const cause = { Subnet: '', Egress: ` by Egress ${by.name}`, IP: ` by floating address ${by.name}`.trimEnd() }[
     by.kind
   ];
   const to = destinations ? ` to ${destinations.join(', ')}` : '';
-  return `Gateway ${gateways.map(({ name }) => name).join(', ')}${cause}${to}${waiting ? ' once a Gateway is ready' : ''}`;
+  const source = service === undefined ? '' : ` with the address of Service ${service}`;
+  const dropped = service !== undefined && !gateways.some(({ carries }) => carries) ? ' (dropped now)' : '';
+  const state = waiting ? ` once a Gateway ${service === undefined ? 'is ready' : 'serves it'}` : dropped;
+  return `Gateway ${gateways.map(({ name }) => name).join(', ')}${cause}${to}${source}${state}`;
 }
 
 /** The NetworkPolicies and SecurityGroups that limit a pod. */

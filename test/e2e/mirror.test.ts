@@ -133,6 +133,31 @@ describe('a MirrorSession', function () {
     return (mirroredNow - mirrored) / Math.max(packetsNow - packets, 1);
   }
 
+  it('gives way to the mirror of a whole node, which copies the pods of all namespaces there', async () => {
+    const { web1, far, other, foreign } = pods;
+    await cluster.apply(mirrorSession('look', 'team', 'web', { nodeInterface: {} }));
+    await wait('look');
+    await cluster.kubectl('label', 'node', 'n1', 'ids=here');
+    try {
+      await permit({ nodeMirror: { nodeSelector: { matchLabels: { ids: 'here' } } } });
+      await reason('look', 'PortTaken');
+      await cluster.wait('vconf/default', 'condition=NodesMirrored');
+      await eventually('n2 has no mirror', 20, async () => !(await interfacesOf(netnsOf('n2'))).includes('mirror0'));
+      const late = await cluster.runPod('late', { node: 'n1' });
+      await assertReaches(late.from, other.ipv4 ?? '');
+      const seen = await watching({ n1: [netnsOf('n1'), 'mirror0'] }, async ({ n1 }) => {
+        for (const from of [far, web1, foreign, late]) await assertAnswered(from, other, { count: 1 });
+        assert.ok(await n1!.arrived(3, 10, 'echo reply'));
+      });
+      assert.equal(frames(seen.n1), 6);
+      await cluster.deletePod('late', 'default');
+    } finally {
+      await cluster.kubectl('label', 'node', 'n1', 'ids-');
+      await permit({ nodeMirror: null });
+    }
+    await wait('look');
+  });
+
   it("copies only its pods' packets to an interface of their nodes, also next to another session", async () => {
     const { web1, far, other, foreign, sink } = pods;
     await cluster.apply(

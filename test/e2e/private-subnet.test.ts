@@ -2,10 +2,12 @@
 import assert from 'node:assert/strict';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
+import { runSubnetes } from '../support/bed/subnetes.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
 import { assertBlocked, tcp } from '../support/packets/blocked.ts';
 import { assertWentOn, Flood } from '../support/packets/flood.ts';
 import { assertReaches, assertSilent, Capture, eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
+import { serveUdpSizes, udp } from '../support/packets/udp-echo.ts';
 
 describe('a Private Subnet', function () {
   this.timeout(180_000);
@@ -116,6 +118,35 @@ describe('a Private Subnet', function () {
       assertWentOn(web4!, 'the allowed source over IPv4');
       assertWentOn(web6!, 'the allowed source over IPv6');
     }
+  });
+
+  it('admits a source with ports on these ports only, and adds up entries', async () => {
+    const { db, db2, web, batch } = pods;
+    await Promise.all([cluster.serve(db, 8081), serveUdpSizes(cluster.bed.manifest, db.netns, 8080)]);
+    await cluster.apply(
+      isolated([
+        ...['10.70.0.0/16', 'fd00:70::/32'].map((cidr) => ({ cidr, ports: [{ protocol: 'TCP', port: 8080 }] })),
+        {
+          subnet: 'web',
+          ports: [{ protocol: 'TCP', port: 8081, endPort: 8090 }, { protocol: 'UDP' }],
+        },
+      ]),
+    );
+    await cluster.wait('subnets.subnetes.io/db');
+    await cluster.bed.flowsInForce();
+    await Promise.all(
+      db.addresses.map(async (address, family) => {
+        await assertBlocked('another port', tcp(batch.from, address, 8081), tcp(batch.from, address, 8080));
+        // The control is a datagram in fragments. Later fragments of IPv6 do not even show their protocol.
+        await assertBlocked('another protocol', udp(batch.from, address, 8080), udp(web.from, address, 8080, 4000));
+        for (const port of [8080, 8081]) assert.equal(await fetchTcp(web.from, address, port), 'db\n');
+        await assertSilent(batch.from, address, web.addresses[family], 'a ping');
+        await assertReaches(db2.from, address, 'its own Subnet, which the range with ports contains');
+        assert.equal(await fetchTcp(db.from, batch.addresses[family]!, 8080), 'batch\n', 'replies');
+      }),
+    );
+    const { stdout } = await runSubnetes(cluster.bed.kube.kubeconfig, ['trace', 'batch/batch', 'db/db', '8081']);
+    assert.match(stdout, /Dropped by Subnet db: .* admits batch\/batch only on TCP 8080/);
   });
 
   it('refuses a Subnet as soon as it is removed from the list, and accepts all in mode Open', async () => {

@@ -203,6 +203,36 @@ describe('Egress', function () {
       await eventually(`${address} answers`, 45, async () => (await seenAs(from, address, 30090, 1)) !== undefined);
   });
 
+  it('uses the address of a Service, follows it, and drops its traffic without the Service', async () => {
+    const ports = [{ name: 'smtp', protocol: 'TCP', port: 2525 }];
+    await serveWhoAsks(cluster.bed.manifest, pay.netns, 2525);
+    await cluster.apply(
+      { apiVersion, kind: 'LoadBalancerIPPool', metadata: { name: 'campus' }, spec: { subnet: 'campus' } },
+      service('mail', 'default', ports, { type: 'LoadBalancer', allocateLoadBalancerNodePorts: false }),
+      ...endpointSlices('mail', 'default', ports, [pay]),
+      egress('pay', { ...paying, snatAddresses: undefined, snatService: { namespace: 'default', name: 'mail' } }),
+    );
+    const addresses = async () =>
+      (await cluster.kubectl('get', 'service/mail', '-o', 'jsonpath={.status.loadBalancer.ingress[*].ip}')).split(' ');
+    await reason('pay', 'InForce');
+    await eventually('the Service has its addresses', 45, async () => (await addresses()).length === 2);
+    const first = await addresses();
+    await assertSeen(pay, first);
+    await untilSeen('clients of the Service', 45, router.from, { netns: pay.netns, addresses: first, port: 2525 }, [
+      '192.0.2.1',
+      'fd02::1',
+    ]);
+    assert.match(
+      await trace(far.ipv4),
+      /The outside sees 192\.0\.2\.\d+ of Service default\/mail, because of Egress pay/,
+    );
+    await patch('service/mail', { spec: { loadBalancerIP: '192.0.2.150' } });
+    await assertSeen(pay, ['192.0.2.150'], [far.ipv4]);
+    await cluster.kubectl('delete', 'service/mail');
+    await reason('pay', 'RefNotFound');
+    await assertSeen(pay, [undefined, undefined]);
+  });
+
   it('drops traffic while no Gateway is ready, and IPv6 while the Gateway has none', async () => {
     await cluster.apply(egress('pay', paying));
     await assertSeen(pay, [known.ipv4, known.ipv6]);

@@ -158,7 +158,7 @@ export class PortRepair {
     const row = this.#options.rowOf(device);
     if (!row || !readStamp(row.external_ids, nodeInstallation)) return undefined;
     if (typeof row.error === 'string' && row.error !== '') {
-      const problem = `Open vSwitch cannot create the interface ${device}: ${row.error}. If another program created an interface of this name, remove it or use another name in the MirrorSession.`;
+      const problem = `Open vSwitch cannot create the interface ${device}: ${row.error}. If another program created an interface of this name, remove it or give the mirror's interface another name.`;
       return { losses, problem };
     }
     return losses > 0 || (numberOf(row.ofport) ?? 0) > 0 ? { losses, problem: undefined } : undefined;

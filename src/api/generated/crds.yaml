@@ -560,7 +560,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -910,7 +910,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1266,7 +1266,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -1985,7 +1985,7 @@ spec:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run.
+                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended.
                   default: []
                   maxItems: 2
                   items:
@@ -2701,6 +2701,40 @@ spec:
                                 message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
                               - rule: "!isCIDR(self) || string(cidr(self)) == self"
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                          ports:
+                            type: array
+                            description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                            minItems: 1
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: Ports of one transport protocol.
+                              properties:
+                                protocol:
+                                  type: string
+                                  description: The transport protocol.
+                                  enum:
+                                    - TCP
+                                    - UDP
+                                    - SCTP
+                                port:
+                                  type: integer
+                                  description: The destination port, or the first of a range; absent means all ports of the protocol.
+                                  minimum: 1
+                                  maximum: 65535
+                                endPort:
+                                  type: integer
+                                  description: The last destination port of a range.
+                                  minimum: 1
+                                  maximum: 65535
+                              required:
+                                - protocol
+                              x-kubernetes-validations:
+                                - rule: "!has(self.endPort) || has(self.port)"
+                                  message: "endPort needs port: write the first port of the range as port, the last as endPort"
+                                - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
+                                  message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
+                            x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                           - rule: has(self.subnet) != has(self.cidr)
                             message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
@@ -2865,7 +2899,7 @@ spec:
                   message: "podSelector needs namespaceSelector: add namespaceSelector, {} for all namespaces, or remove podSelector"
                 - rule: self.routerAdvertisements.mode == 'Disabled' || self.cidrs.exists(c, isCIDR(c) && cidr(c).ip().family() == 6)
                   fieldPath: .routerAdvertisements.mode
-                  message: "needs an IPv6 range in cidrs: write mode: Disabled, or create a Subnet with an IPv6 range"
+                  message: "needs an IPv6 range in cidrs: write mode: Disabled, or add an IPv6 range to cidrs"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -2880,7 +2914,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -3186,13 +3220,13 @@ spec:
             - rule: "!has(oldSelf.spec.vpc) || (has(self.spec.vpc) && self.spec.vpc == oldSelf.spec.vpc) || (has(oldSelf.spec.physical) && has(oldSelf.status) && !has(oldSelf.status.router) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.vpc
               message: "can't be changed, because IPs hold addresses here: create another Subnet in the other Vpc"
-            - rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() == oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() == oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))"
+            - rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() >= oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() >= oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))"
               fieldPath: .spec.cidrs
-              message: "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order: for a smaller range, another range or another family, create a second Subnet with the same selectors, delete this one, and recreate its pods"
+              message: "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods"
             - rule: self.spec.cidrs == oldSelf.spec.cidrs || !has(oldSelf.status) || !has(oldSelf.status.gateways) || has(oldSelf.status.cidrs)
               fieldPath: .spec.cidrs
               message: "can't be changed before the controller has written status.cidrs: finish the upgrade of Subnetes first"
-            - rule: "(has(oldSelf.spec.gateways) ? has(self.spec.gateways) && self.spec.gateways == oldSelf.spec.gateways : !has(self.spec.gateways) || (has(oldSelf.status) && has(oldSelf.status.gateways) && self.spec.gateways == oldSelf.status.gateways)) || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
+            - rule: "(has(oldSelf.spec.gateways) ? has(self.spec.gateways) && self.spec.gateways == oldSelf.spec.gateways : !has(self.spec.gateways) || (has(oldSelf.status) && has(oldSelf.status.gateways) && self.spec.gateways == oldSelf.status.gateways)) || (has(oldSelf.status) && has(oldSelf.status.gateways) && oldSelf.status.gateways.size() == 1 && ((has(self.spec.gateways) && oldSelf.status.gateways[0] in self.spec.gateways) || ((!has(self.spec.gateways) || self.spec.gateways.all(g, g.contains(':') != oldSelf.status.gateways[0].contains(':'))) && (!has(oldSelf.spec.gateways) || !(oldSelf.status.gateways[0] in oldSelf.spec.gateways))))) || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.gateways
               message: "can't be changed, because pods have them as their default routes: create another Subnet"
 ---
@@ -3761,6 +3795,40 @@ spec:
                             message: "has host bits set: write the network itself, for example 10.1.0.0/24 instead of 10.1.0.5/24"
                           - rule: "!isCIDR(self) || string(cidr(self)) == self"
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
+                      ports:
+                        type: array
+                        description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                        minItems: 1
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: Ports of one transport protocol.
+                          properties:
+                            protocol:
+                              type: string
+                              description: The transport protocol.
+                              enum:
+                                - TCP
+                                - UDP
+                                - SCTP
+                            port:
+                              type: integer
+                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              minimum: 1
+                              maximum: 65535
+                            endPort:
+                              type: integer
+                              description: The last destination port of a range.
+                              minimum: 1
+                              maximum: 65535
+                          required:
+                            - protocol
+                          x-kubernetes-validations:
+                            - rule: "!has(self.endPort) || has(self.port)"
+                              message: "endPort needs port: write the first port of the range as port, the last as endPort"
+                            - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
+                              message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
+                        x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                       - rule: has(self.subnet) != has(self.cidr)
                         message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
@@ -3880,7 +3948,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -4433,7 +4501,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -5483,7 +5551,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6062,7 +6130,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6433,6 +6501,29 @@ spec:
                   enum:
                     - Enabled
                     - Disabled
+                snatService:
+                  type: object
+                  description: A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+                  properties:
+                    namespace:
+                      type: string
+                      description: The namespace of the Service, for example kube-system.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                    name:
+                      type: string
+                      description: The name of the Service, for example kube-dns.
+                      maxLength: 63
+                      x-kubernetes-validations:
+                        - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                          message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                          messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                  required:
+                    - namespace
+                    - name
                 snatAddresses:
                   type: array
                   description: The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
@@ -6461,6 +6552,12 @@ spec:
                 - rule: "!has(self.snatAddresses) || self.snat == 'Enabled'"
                   fieldPath: .snatAddresses
                   message: "snat: Disabled does not use snatAddresses: remove snatAddresses, or write snat: Enabled"
+                - rule: "!has(self.snatService) || self.snat == 'Enabled'"
+                  fieldPath: .snatService
+                  message: "snat: Disabled does not use snatService: remove snatService, or write snat: Enabled"
+                - rule: "!has(self.snatService) || !has(self.snatAddresses)"
+                  fieldPath: .snatService
+                  message: "snatService and snatAddresses both choose the source address: remove one of them"
             status:
               type: object
               description: The observed state, written by the controller.
@@ -6475,7 +6572,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -6863,7 +6960,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7279,7 +7376,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -7785,7 +7882,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8113,7 +8210,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8514,7 +8611,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -8822,7 +8919,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -9281,7 +9378,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -9684,7 +9781,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10018,7 +10115,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10533,7 +10630,7 @@ spec:
                     properties:
                       session:
                         type: string
-                        description: The MirrorSession, as namespace/name.
+                        description: The MirrorSession, as namespace/name; NetworkConfig/default stands for the mirror of the whole node.
                         maxLength: 317
                       state:
                         type: string
@@ -10705,7 +10802,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10847,7 +10944,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -10971,7 +11068,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -11281,7 +11378,7 @@ spec:
                   maximum: 9216
                 podCidrs:
                   type: array
-                  description: The ranges of the Subnet named default, which the controller creates once; at most one of each family.
+                  description: The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet.
                   default:
                     - 10.244.0.0/16
                     - fd00:10:244::/64
@@ -11522,7 +11619,7 @@ spec:
                       maximum: 20
                 mirroring:
                   type: object
-                  description: Which destinations MirrorSessions may copy to, besides pods of their own namespace.
+                  description: Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
                   default:
                     nodeInterfaces: Denied
                   properties:
@@ -11610,6 +11707,88 @@ spec:
                               - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
                                 message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
                           x-kubernetes-list-type: atomic
+                    nodeMirror:
+                      type: object
+                      description: Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+                      properties:
+                        nodeSelector:
+                          type: object
+                          description: Selects the nodes; an empty selector selects all.
+                          properties:
+                            matchLabels:
+                              type: object
+                              description: Labels that an object must have with exactly these values.
+                              maxProperties: 32
+                              additionalProperties:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-validations:
+                                - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                  message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            matchExpressions:
+                              type: array
+                              description: Conditions that an object's labels must all meet.
+                              maxItems: 16
+                              items:
+                                type: object
+                                description: One condition on one label.
+                                properties:
+                                  key:
+                                    type: string
+                                    description: The label's key.
+                                    maxLength: 317
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                        message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  operator:
+                                    type: string
+                                    description: How the label's value relates to the values.
+                                    enum:
+                                      - In
+                                      - NotIn
+                                      - Exists
+                                      - DoesNotExist
+                                  values:
+                                    type: array
+                                    description: The values of In and NotIn; absent otherwise.
+                                    maxItems: 32
+                                    items:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                  - key
+                                  - operator
+                                x-kubernetes-validations:
+                                  - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                    message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                  - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                    message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                              x-kubernetes-list-type: atomic
+                        interface:
+                          type: string
+                          description: The name of the interface that shows the copies. No MirrorSession can use this name.
+                          default: mirror0
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^mirror[0-9]{1,3}$')
+                              message: "is not a name for a mirror: write mirror and a number, for example mirror0"
+                        direction:
+                          type: string
+                          description: "The direction of the copied packets, seen from the pods: Ingress is what they receive."
+                          default: Both
+                          enum:
+                            - Ingress
+                            - Egress
+                            - Both
+                      required:
+                        - nodeSelector
                     sessionsPerNamespace:
                       type: integer
                       description: How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
@@ -11690,7 +11869,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63
@@ -12194,7 +12373,7 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere."
+                        description: "The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored."
                         pattern: ^[A-Z][A-Za-z]*$
                         minLength: 1
                         maxLength: 63

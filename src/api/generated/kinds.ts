@@ -365,7 +365,13 @@ export const specDefaults: { readonly [K in KindName]: DefaultsTree } = {
         value: { minRxMilliseconds: 300, minTxMilliseconds: 300, multiplier: 3 },
         fields: { minRxMilliseconds: { value: 300 }, minTxMilliseconds: { value: 300 }, multiplier: { value: 3 } },
       },
-      mirroring: { value: { nodeInterfaces: 'Denied' }, fields: { nodeInterfaces: { value: 'Denied' } } },
+      mirroring: {
+        value: { nodeInterfaces: 'Denied' },
+        fields: {
+          nodeInterfaces: { value: 'Denied' },
+          nodeMirror: { fields: { interface: { value: 'mirror0' }, direction: { value: 'Both' } } },
+        },
+      },
     },
   },
   Inspection: { fields: { packet: { fields: { protocol: { value: 'TCP' } } } } },
@@ -378,16 +384,16 @@ export const specFields: { readonly [K in KindName]: string } = {
   RemoteCluster:
     'clearTraffic key matchExpressions matchLabels mtu nodeSelector operator placement preferredNodes replicas secret server values',
   Subnet:
-    'addressesPerNamespace allowFrom allowedNamespaces burst cidr cidrs default dhcp dnsServers egress evpn excludes from gateways ingress isolation key leaseSeconds limits marking matchExpressions matchLabels maxIntervalSeconds minIntervalSeconds mode mtu name namespaceSelector ntpServers operator physical podSelector pools priority providerNetwork qos ranges rate retain routerAddresses routerAdvertisements searchDomains selector snat snatAddresses snatExceptions subnet type values virtualIPs vlan vni vpc',
+    'addressesPerNamespace allowFrom allowedNamespaces burst cidr cidrs default dhcp dnsServers egress endPort evpn excludes from gateways ingress isolation key leaseSeconds limits marking matchExpressions matchLabels maxIntervalSeconds minIntervalSeconds mode mtu name namespaceSelector ntpServers operator physical podSelector pools port ports priority protocol providerNetwork qos ranges rate retain routerAddresses routerAdvertisements searchDomains selector snat snatAddresses snatExceptions subnet type values virtualIPs vlan vni vpc',
   VpcClass:
-    'addressesPerNamespace allowFrom allowedPrivateCidrs burst cidr claims clusterServices connectionsPerNode dhcp dnsServers egress exposedServices external failback gateway grants ingress interfaces ipv4Addresses key leaseSeconds limits marking matchExpressions matchLabels mode mtu name namespace namespaceSelector nodeAddress nodeEgress nodeSelector ntpServers operator ownRanges peerings placement preferredNodes prefixLength qos ranges rate replicas retain searchDomains sharedServices sharedVpc subnet subnets values vpc',
+    'addressesPerNamespace allowFrom allowedPrivateCidrs burst cidr claims clusterServices connectionsPerNode dhcp dnsServers egress endPort exposedServices external failback gateway grants ingress interfaces ipv4Addresses key leaseSeconds limits marking matchExpressions matchLabels mode mtu name namespace namespaceSelector nodeAddress nodeEgress nodeSelector ntpServers operator ownRanges peerings placement port ports preferredNodes prefixLength protocol qos ranges rate replicas retain searchDomains sharedServices sharedVpc subnet subnets values vpc',
   VpcClaim:
     'addresses allocated allowFrom cidrs destination egress exposedServices gateways key matchExpressions matchLabels name namespace nextHops operator peers podSelector prefixLength priority routes sharedServices subnets uid values',
   IP: 'addresses attachment burst destination device egress floating ingress interface interfaces key kind mac matchExpressions matchLabels name nextHop node operator podSelector qos rate reclaimPolicy resource routes subnet target uid values vhostUser virtual volume',
   Gateway:
     'addresses bfd burst egress external failback floatingAddresses ingress key matchExpressions matchLabels nextHops nodeAddress nodeSelector operator placement preferredNodes priority qos rate replicas subnet values vpc',
   Egress:
-    'destinations gateways key matchExpressions matchLabels namespaceSelector operator podSelector priority snat snatAddresses values',
+    'destinations gateways key matchExpressions matchLabels name namespace namespaceSelector operator podSelector priority snat snatAddresses snatService values',
   NetworkAttachment:
     'destination device interface key matchExpressions matchLabels nextHop operator podSelector priority provision resource routes services subnet values vhostUser volume',
   QoSPolicy:
@@ -410,7 +416,7 @@ export const specFields: { readonly [K in KindName]: string } = {
   NodeKey: 'address generation keys publicKey',
   NodeFlows: 'intervalMilliseconds newestReader',
   NetworkConfig:
-    'address agent bfd cidrs clearTraffic clusterDomain clusterName clusterServices collectors connectionsPerPod database dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring misplacedPods mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs northbound operator podCidrs policyEnforcement policyRanges port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
+    'address agent bfd cidrs clearTraffic clusterDomain clusterName clusterServices collectors connectionsPerPod database direction dns encapsulation encryption endpoints flowHistoryMinutes hybridOverlay interface joinCidrs key mac matchExpressions matchLabels minRxMilliseconds minTxMilliseconds mirroring misplacedPods mtu multiplier name namespace namespaceSelector narrowWatches nodeInterfaces nodeLocalCidrs nodeMirror nodeSelector northbound operator podCidrs policyEnforcement policyRanges port quarantineSeconds retentionSeconds service serviceCidrs sessionsPerNamespace southbound subnet tlsSecret values vni',
   Inspection:
     'flows follow from kind name namespace object packet pod port protocol selector sinceSeconds to verdict vpc',
 };

@@ -517,7 +517,7 @@ const tree56: RuleTree = {
       message: 'write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)',
     },
   ],
-  fields: { subnet: tree16, cidr: tree6 },
+  fields: { subnet: tree16, cidr: tree6, ports: tree13 },
 };
 const tree57: RuleTree = { items: tree56 };
 const tree58: RuleTree = {
@@ -657,7 +657,7 @@ const tree63: RuleTree = {
     {
       rule: "self.routerAdvertisements.mode == 'Disabled' || self.cidrs.exists(c, isCIDR(c) && cidr(c).ip().family() == 6)",
       fieldPath: '.routerAdvertisements.mode',
-      message: 'needs an IPv6 range in cidrs: write mode: Disabled, or create a Subnet with an IPv6 range',
+      message: 'needs an IPv6 range in cidrs: write mode: Disabled, or add an IPv6 range to cidrs',
     },
   ],
   fields: {
@@ -1074,12 +1074,23 @@ const tree101: RuleTree = {
   ],
   fields: { vpc: tree97, external: tree100, placement: tree35, qos: tree69 },
 };
-const tree102: RuleTree = {
+const tree102: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree16 } };
+const tree103: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
       fieldPath: '.snatAddresses',
       message: 'snat: Disabled does not use snatAddresses: remove snatAddresses, or write snat: Enabled',
+    },
+    {
+      rule: "!has(self.snatService) || self.snat == 'Enabled'",
+      fieldPath: '.snatService',
+      message: 'snat: Disabled does not use snatService: remove snatService, or write snat: Enabled',
+    },
+    {
+      rule: '!has(self.snatService) || !has(self.snatAddresses)',
+      fieldPath: '.snatService',
+      message: 'snatService and snatAddresses both choose the source address: remove one of them',
     },
   ],
   fields: {
@@ -1087,10 +1098,11 @@ const tree102: RuleTree = {
     podSelector: tree33,
     destinations: tree11,
     gateways: tree53,
+    snatService: tree102,
     snatAddresses: tree54,
   },
 };
-const tree103: RuleTree = {
+const tree104: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1106,7 +1118,7 @@ const tree103: RuleTree = {
     },
   ],
 };
-const tree104: RuleTree = {
+const tree105: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -1137,9 +1149,9 @@ const tree104: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree25, interface: tree103, subnet: tree16, routes: tree91, services: tree53, device: tree94 },
+  fields: { podSelector: tree25, interface: tree104, subnet: tree16, routes: tree91, services: tree53, device: tree94 },
 };
-const tree105: RuleTree = {
+const tree106: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
@@ -1147,7 +1159,7 @@ const tree105: RuleTree = {
   nullHint: true,
   fields: { rate: tree50, burst: tree50 },
 };
-const tree106: RuleTree = {
+const tree107: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -1170,25 +1182,25 @@ const tree106: RuleTree = {
   ],
   fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree50, burst: tree50 },
 };
-const tree107: RuleTree = {
+const tree108: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree106,
+  items: tree107,
 };
-const tree108: RuleTree = {
+const tree109: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree25, ingress: tree51, egress: tree105, rules: tree107 },
+  fields: { podSelector: tree25, ingress: tree51, egress: tree106, rules: tree108 },
 };
-const tree109: RuleTree = {
+const tree110: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1197,8 +1209,8 @@ const tree109: RuleTree = {
     },
   ],
 };
-const tree110: RuleTree = { items: tree109 };
-const tree111: RuleTree = {
+const tree111: RuleTree = { items: tree110 };
+const tree112: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -1210,8 +1222,8 @@ const tree111: RuleTree = {
   ],
   fields: { group: tree16, namespace: tree16, cidr: tree6 },
 };
-const tree112: RuleTree = { items: tree111 };
-const tree113: RuleTree = {
+const tree113: RuleTree = { items: tree112 };
+const tree114: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -1228,18 +1240,18 @@ const tree113: RuleTree = {
     },
   ],
 };
-const tree114: RuleTree = { items: tree113 };
-const tree115: RuleTree = { fields: { name: tree5, peers: tree112, ports: tree114 } };
-const tree116: RuleTree = {
+const tree115: RuleTree = { items: tree114 };
+const tree116: RuleTree = { fields: { name: tree5, peers: tree113, ports: tree115 } };
+const tree117: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree115,
+  items: tree116,
 };
-const tree117: RuleTree = {
+const tree118: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -1251,9 +1263,9 @@ const tree117: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree33, interfaces: tree110, ipSelector: tree33, ingress: tree116, egress: tree116 },
+  fields: { podSelector: tree33, interfaces: tree111, ipSelector: tree33, ingress: tree117, egress: tree117 },
 };
-const tree118: RuleTree = {
+const tree119: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -1261,9 +1273,9 @@ const tree118: RuleTree = {
     },
   ],
 };
-const tree119: RuleTree = { nullHint: true, fields: { name: tree118 } };
-const tree120: RuleTree = { nullHint: true, fields: { remote: tree38 } };
-const tree121: RuleTree = {
+const tree120: RuleTree = { nullHint: true, fields: { name: tree119 } };
+const tree121: RuleTree = { nullHint: true, fields: { remote: tree38 } };
+const tree122: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -1271,10 +1283,10 @@ const tree121: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree119, pod: tree89, gre: tree120, erspan: tree120 },
+  fields: { nodeInterface: tree120, pod: tree89, gre: tree121, erspan: tree121 },
 };
-const tree122: RuleTree = { fields: { podSelector: tree25, sink: tree121 } };
-const tree123: RuleTree = {
+const tree123: RuleTree = { fields: { podSelector: tree25, sink: tree122 } };
+const tree124: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1307,7 +1319,7 @@ const tree123: RuleTree = {
     limits: tree49,
   },
 };
-const tree124: RuleTree = {
+const tree125: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1316,7 +1328,7 @@ const tree124: RuleTree = {
     },
   ],
 };
-const tree125: RuleTree = {
+const tree126: RuleTree = {
   rules: [
     {
       rule: 'has(self.interface) != (has(self.routed) && self.routed)',
@@ -1327,9 +1339,9 @@ const tree125: RuleTree = {
       message: 'is routed, so it has no NIC to share: remove shared',
     },
   ],
-  fields: { nodeSelector: tree33, interface: tree124 },
+  fields: { nodeSelector: tree33, interface: tree125 },
 };
-const tree126: RuleTree = {
+const tree127: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1347,9 +1359,9 @@ const tree126: RuleTree = {
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree125,
+  items: tree126,
 };
-const tree127: RuleTree = {
+const tree128: RuleTree = {
   rules: [
     {
       rule: '!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))',
@@ -1357,9 +1369,9 @@ const tree127: RuleTree = {
       message: 'needs routed uplinks: remove it, because routers reach a physical network by themselves',
     },
   ],
-  fields: { uplinks: tree126 },
+  fields: { uplinks: tree127 },
 };
-const tree128: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1367,7 +1379,7 @@ const tree128: RuleTree = {
     },
   ],
 };
-const tree129: RuleTree = {
+const tree130: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1389,18 +1401,18 @@ const tree129: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree124, asn: tree128 },
+  fields: { address: tree7, interface: tree125, asn: tree129 },
 };
-const tree130: RuleTree = {
+const tree131: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree129,
+  items: tree130,
 };
-const tree131: RuleTree = {
+const tree132: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1409,7 +1421,7 @@ const tree131: RuleTree = {
     },
   ],
 };
-const tree132: RuleTree = {
+const tree133: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1418,8 +1430,8 @@ const tree132: RuleTree = {
     },
   ],
 };
-const tree133: RuleTree = { items: tree132 };
-const tree134: RuleTree = {
+const tree134: RuleTree = { items: tree133 };
+const tree135: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
@@ -1431,31 +1443,31 @@ const tree134: RuleTree = {
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree133 },
+  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree134 },
 };
-const tree135: RuleTree = {
+const tree136: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree134,
+  items: tree135,
 };
-const tree136: RuleTree = {
+const tree137: RuleTree = {
   fields: {
     nodeSelector: tree33,
-    localASN: tree128,
-    routers: tree130,
-    passwordKey: tree131,
-    announce: tree135,
+    localASN: tree129,
+    routers: tree131,
+    passwordKey: tree132,
+    announce: tree136,
     learnExactly: tree11,
     learn: tree11,
   },
 };
-const tree137: RuleTree = { fields: { address: tree38 } };
-const tree138: RuleTree = { items: tree137 };
-const tree139: RuleTree = {
+const tree138: RuleTree = { fields: { address: tree38 } };
+const tree139: RuleTree = { items: tree138 };
+const tree140: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1477,11 +1489,11 @@ const tree139: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree138, nodeSelector: tree33, vpcs: tree53 },
+  fields: { collectors: tree139, nodeSelector: tree33, vpcs: tree53 },
 };
-const tree140: RuleTree = { nullHint: true, fields: { address: tree38, externalAddress: tree38 } };
-const tree141: RuleTree = { fields: { name: tree16, interface: tree124 } };
-const tree142: RuleTree = {
+const tree141: RuleTree = { nullHint: true, fields: { address: tree38, externalAddress: tree38 } };
+const tree142: RuleTree = { fields: { name: tree16, interface: tree125 } };
+const tree143: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1492,10 +1504,10 @@ const tree142: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree141,
+  items: tree142,
 };
-const tree143: RuleTree = { nullHint: true, fields: { localASN: tree128 } };
-const tree144: RuleTree = {
+const tree144: RuleTree = { nullHint: true, fields: { localASN: tree129 } };
+const tree145: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
@@ -1503,7 +1515,7 @@ const tree144: RuleTree = {
     },
   ],
 };
-const tree145: RuleTree = {
+const tree146: RuleTree = {
   rules: [
     {
       rule: 'has(self.pciAddress) != has(self.interface)',
@@ -1515,10 +1527,10 @@ const tree145: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pciAddress: tree144, interface: tree124 },
+  fields: { pciAddress: tree145, interface: tree125 },
 };
-const tree146: RuleTree = { nullHint: true, fields: { nic: tree145 } };
-const tree147: RuleTree = {
+const tree147: RuleTree = { nullHint: true, fields: { nic: tree146 } };
+const tree148: RuleTree = {
   rules: [
     {
       rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
@@ -1533,10 +1545,10 @@ const tree147: RuleTree = {
       message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
     },
   ],
-  fields: { tunnel: tree140, providerNetworks: tree142, bgp: tree143, dpdk: tree146 },
+  fields: { tunnel: tree141, providerNetworks: tree143, bgp: tree144, dpdk: tree147 },
 };
-const tree148: RuleTree = { fields: { names: tree49, expired: tree49 } };
-const tree149: RuleTree = {
+const tree149: RuleTree = { fields: { names: tree49, expired: tree49 } };
+const tree150: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1551,7 +1563,7 @@ const tree149: RuleTree = {
   ],
   fields: { name: tree5, address: tree38, mac: tree88, cidrs: tree11 },
 };
-const tree150: RuleTree = {
+const tree151: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1562,9 +1574,9 @@ const tree150: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree149,
+  items: tree150,
 };
-const tree151: RuleTree = {
+const tree152: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1591,9 +1603,9 @@ const tree151: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree16, endpoints: tree150 },
+  fields: { subnet: tree16, endpoints: tree151 },
 };
-const tree152: RuleTree = {
+const tree153: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1610,10 +1622,11 @@ const tree152: RuleTree = {
     },
   ],
 };
-const tree153: RuleTree = { items: tree1 };
-const tree154: RuleTree = { fields: { service: tree17, clusterDomain: tree59 } };
-const tree155: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree33 } };
-const tree156: RuleTree = {
+const tree154: RuleTree = { items: tree1 };
+const tree155: RuleTree = { fields: { service: tree17, clusterDomain: tree59 } };
+const tree156: RuleTree = { nullHint: true, fields: { nodeSelector: tree25, interface: tree119 } };
+const tree157: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree33, nodeMirror: tree156 } };
+const tree158: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1628,9 +1641,9 @@ const tree156: RuleTree = {
     },
   ],
 };
-const tree157: RuleTree = { items: tree156 };
-const tree158: RuleTree = { nullHint: true, fields: { northbound: tree157, southbound: tree157, tlsSecret: tree32 } };
-const tree159: RuleTree = {
+const tree159: RuleTree = { items: tree158 };
+const tree160: RuleTree = { nullHint: true, fields: { northbound: tree159, southbound: tree159, tlsSecret: tree32 } };
+const tree161: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1661,19 +1674,19 @@ const tree159: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree151,
-    clusterName: tree152,
+    hybridOverlay: tree152,
+    clusterName: tree153,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree11,
-    serviceCidrs: tree153,
+    serviceCidrs: tree154,
     clusterServices: tree18,
-    dns: tree154,
-    mirroring: tree155,
-    database: tree158,
+    dns: tree155,
+    mirroring: tree157,
+    database: tree160,
   },
 };
-const tree160: RuleTree = {
+const tree162: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1684,7 +1697,7 @@ const tree160: RuleTree = {
   nullHint: true,
   fields: { pod: tree32, namespace: tree16, from: tree38, to: tree38 },
 };
-const tree161: RuleTree = {
+const tree163: RuleTree = {
   rules: [
     {
       rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
@@ -1694,8 +1707,8 @@ const tree161: RuleTree = {
   nullHint: true,
   fields: { namespace: tree16, pod: tree32, vpc: tree16 },
 };
-const tree162: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree32 } };
-const tree163: RuleTree = {
+const tree164: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree32 } };
+const tree165: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1703,7 +1716,7 @@ const tree163: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree160, flows: tree161, object: tree162 },
+  fields: { packet: tree162, flows: tree163, object: tree164 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1761,10 +1774,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: "can't be changed, because IPs hold addresses here: create another Subnet in the other Vpc",
       },
       {
-        rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() == oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() == oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))",
+        rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() >= oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() >= oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))",
         fieldPath: '.spec.cidrs',
         message:
-          "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order: for a smaller range, another range or another family, create a second Subnet with the same selectors, delete this one, and recreate its pods",
+          "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods",
       },
       {
         rule: 'self.spec.cidrs == oldSelf.spec.cidrs || !has(oldSelf.status) || !has(oldSelf.status.gateways) || has(oldSelf.status.cidrs)',
@@ -1773,7 +1786,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "can't be changed before the controller has written status.cidrs: finish the upgrade of Subnetes first",
       },
       {
-        rule: "(has(oldSelf.spec.gateways) ? has(self.spec.gateways) && self.spec.gateways == oldSelf.spec.gateways : !has(self.spec.gateways) || (has(oldSelf.status) && has(oldSelf.status.gateways) && self.spec.gateways == oldSelf.status.gateways)) || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))",
+        rule: "(has(oldSelf.spec.gateways) ? has(self.spec.gateways) && self.spec.gateways == oldSelf.spec.gateways : !has(self.spec.gateways) || (has(oldSelf.status) && has(oldSelf.status.gateways) && self.spec.gateways == oldSelf.status.gateways)) || (has(oldSelf.status) && has(oldSelf.status.gateways) && oldSelf.status.gateways.size() == 1 && ((has(self.spec.gateways) && oldSelf.status.gateways[0] in self.spec.gateways) || ((!has(self.spec.gateways) || self.spec.gateways.all(g, g.contains(':') != oldSelf.status.gateways[0].contains(':'))) && (!has(oldSelf.spec.gateways) || !(oldSelf.status.gateways[0] in oldSelf.spec.gateways))))) || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))",
         fieldPath: '.spec.gateways',
         message: "can't be changed, because pods have them as their default routes: create another Subnet",
       },
@@ -1811,9 +1824,9 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
     ],
     fields: { spec: tree101 },
   },
-  Egress: { fields: { spec: tree102 } },
-  NetworkAttachment: { fields: { spec: tree104 } },
-  QoSPolicy: { fields: { spec: tree108 } },
+  Egress: { fields: { spec: tree103 } },
+  NetworkAttachment: { fields: { spec: tree105 } },
+  QoSPolicy: { fields: { spec: tree109 } },
   SecurityGroup: {
     rules: [
       {
@@ -1822,10 +1835,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree117 },
+    fields: { spec: tree118 },
   },
-  MirrorSession: { fields: { spec: tree122 } },
-  LoadBalancerIPPool: { fields: { spec: tree123 } },
+  MirrorSession: { fields: { spec: tree123 } },
+  LoadBalancerIPPool: { fields: { spec: tree124 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1834,12 +1847,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree127 },
+    fields: { spec: tree128 },
   },
-  BGPPeer: { fields: { spec: tree136 } },
-  FlowExport: { fields: { spec: tree139 } },
-  NodeNetwork: { fields: { spec: tree147 } },
-  NodeNames: { fields: { spec: tree148 } },
+  BGPPeer: { fields: { spec: tree137 } },
+  FlowExport: { fields: { spec: tree140 } },
+  NodeNetwork: { fields: { spec: tree148 } },
+  NodeNames: { fields: { spec: tree149 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1849,7 +1862,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree159 },
+    fields: { spec: tree161 },
   },
-  Inspection: { fields: { spec: tree163 } },
+  Inspection: { fields: { spec: tree165 } },
 };

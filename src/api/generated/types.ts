@@ -286,7 +286,7 @@ export interface VpcStatus {
  */
 export interface Condition {
   /**
-   * The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled or PodsElsewhere.
+   * The type: Accepted, ResolvedRefs, Programmed, Ready, Reconciling, Stalled, PodsElsewhere or NodesMirrored.
    */
   readonly type: string;
   /**
@@ -706,7 +706,7 @@ export interface SubnetSpec {
    */
   readonly physical?: SubnetPhysical;
   /**
-   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; each can be replaced by a wider one that contains it while pods run. Default: [].
+   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended. Default: [].
    */
   readonly cidrs: readonly string[];
   /**
@@ -941,6 +941,10 @@ export interface SubnetPeer {
    * All addresses of this range.
    */
   readonly cidr?: string;
+  /**
+   * The ports of the pods to which this source may connect; absent means every protocol and port.
+   */
+  readonly ports?: readonly PortRange[];
 }
 
 /**
@@ -2073,6 +2077,10 @@ export interface EgressSpec {
    * Whether packets leave with an address of the Gateway; with Disabled they keep the pod's own address, to which hosts outside can then connect. Default: "Enabled".
    */
   readonly snat: 'Enabled' | 'Disabled';
+  /**
+   * A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+   */
+  readonly snatService?: ServiceName;
   /**
    * The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
    */
@@ -3600,7 +3608,7 @@ export interface NodeNetworkFlowExport {
  */
 export interface NodeNetworkMirror {
   /**
-   * The MirrorSession, as namespace/name.
+   * The MirrorSession, as namespace/name; NetworkConfig/default stands for the mirror of the whole node.
    */
   readonly session: string;
   /**
@@ -3792,7 +3800,7 @@ export interface NetworkConfigSpec {
    */
   readonly mtu?: number;
   /**
-   * The ranges of the Subnet named default, which the controller creates once; at most one of each family. Default: ["10.244.0.0/16","fd00:10:244::/64"].
+   * The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
    */
   readonly podCidrs: readonly string[];
   /**
@@ -3848,7 +3856,7 @@ export interface NetworkConfigSpec {
    */
   readonly bfd: NetworkConfigBfd;
   /**
-   * Which destinations MirrorSessions may copy to, besides pods of their own namespace. Default: {"nodeInterfaces":"Denied"}.
+   * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods. Default: {"nodeInterfaces":"Denied"}.
    */
   readonly mirroring: NetworkConfigMirroring;
   /**
@@ -3946,7 +3954,7 @@ export interface NetworkConfigBfd {
 }
 
 /**
- * Which destinations MirrorSessions may copy to, besides pods of their own namespace.
+ * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
  */
 export interface NetworkConfigMirroring {
   /**
@@ -3962,9 +3970,31 @@ export interface NetworkConfigMirroring {
    */
   readonly namespaceSelector?: LabelSelector;
   /**
+   * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+   */
+  readonly nodeMirror?: NetworkConfigNodeMirror;
+  /**
    * How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
    */
   readonly sessionsPerNamespace?: number;
+}
+
+/**
+ * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+ */
+export interface NetworkConfigNodeMirror {
+  /**
+   * Selects the nodes; an empty selector selects all.
+   */
+  readonly nodeSelector: LabelSelector;
+  /**
+   * The name of the interface that shows the copies. No MirrorSession can use this name. Default: "mirror0".
+   */
+  readonly interface: string;
+  /**
+   * The direction of the copied packets, seen from the pods: Ingress is what they receive. Default: "Both".
+   */
+  readonly direction: 'Ingress' | 'Egress' | 'Both';
 }
 
 /**

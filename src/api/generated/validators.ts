@@ -4852,7 +4852,25 @@ const schema14 = {
               maxItems: 64,
               items: {
                 type: 'object',
-                properties: { subnet: { type: 'string', maxLength: 63 }, cidr: { type: 'string', maxLength: 64 } },
+                properties: {
+                  subnet: { type: 'string', maxLength: 63 },
+                  cidr: { type: 'string', maxLength: 64 },
+                  ports: {
+                    type: 'array',
+                    minItems: 1,
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                        port: { type: 'integer', minimum: 1, maximum: 65535 },
+                        endPort: { type: 'integer', minimum: 1, maximum: 65535 },
+                      },
+                      required: ['protocol'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
                 required: [],
                 additionalProperties: false,
               },
@@ -9553,7 +9571,7 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   const data105 = data104[i24];
                   if (data105 && typeof data105 == 'object' && !Array.isArray(data105)) {
                     for (const key30 in data105) {
-                      if (!(key30 === 'subnet' || key30 === 'cidr')) {
+                      if (!(key30 === 'subnet' || key30 === 'cidr' || key30 === 'ports')) {
                         const err251 = {
                           instancePath: instancePath + '/spec/isolation/allowFrom/' + i24,
                           schemaPath:
@@ -9642,8 +9660,272 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
+                    if (data105.ports !== undefined) {
+                      const data108 = data105.ports;
+                      if (Array.isArray(data108)) {
+                        if (data108.length > 16) {
+                          const err256 = {
+                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
+                            schemaPath:
+                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err256];
+                          } else {
+                            vErrors.push(err256);
+                          }
+                          errors++;
+                        }
+                        if (data108.length < 1) {
+                          const err257 = {
+                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
+                            schemaPath:
+                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/minItems',
+                            keyword: 'minItems',
+                            params: { limit: 1 },
+                            message: 'must NOT have fewer than 1 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err257];
+                          } else {
+                            vErrors.push(err257);
+                          }
+                          errors++;
+                        }
+                        const len22 = data108.length;
+                        for (let i25 = 0; i25 < len22; i25++) {
+                          const data109 = data108[i25];
+                          if (data109 && typeof data109 == 'object' && !Array.isArray(data109)) {
+                            if (data109.protocol === undefined) {
+                              const err258 = {
+                                instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25,
+                                schemaPath:
+                                  '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'protocol' },
+                                message: "must have required property '" + 'protocol' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err258];
+                              } else {
+                                vErrors.push(err258);
+                              }
+                              errors++;
+                            }
+                            for (const key31 in data109) {
+                              if (!(key31 === 'protocol' || key31 === 'port' || key31 === 'endPort')) {
+                                const err259 = {
+                                  instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25,
+                                  schemaPath:
+                                    '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key31 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err259];
+                                } else {
+                                  vErrors.push(err259);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data109.protocol !== undefined) {
+                              const data110 = data109.protocol;
+                              if (typeof data110 !== 'string') {
+                                const err260 = {
+                                  instancePath:
+                                    instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/protocol',
+                                  schemaPath:
+                                    '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/protocol/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err260];
+                                } else {
+                                  vErrors.push(err260);
+                                }
+                                errors++;
+                              }
+                              if (!(data110 === 'TCP' || data110 === 'UDP' || data110 === 'SCTP')) {
+                                const err261 = {
+                                  instancePath:
+                                    instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/protocol',
+                                  schemaPath:
+                                    '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/protocol/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema14.properties.spec.properties.isolation.properties.allowFrom.items
+                                        .properties.ports.items.properties.protocol.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err261];
+                                } else {
+                                  vErrors.push(err261);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data109.port !== undefined) {
+                              const data111 = data109.port;
+                              if (
+                                !(typeof data111 == 'number' && !(data111 % 1) && !isNaN(data111) && isFinite(data111))
+                              ) {
+                                const err262 = {
+                                  instancePath:
+                                    instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/port',
+                                  schemaPath:
+                                    '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/port/type',
+                                  keyword: 'type',
+                                  params: { type: 'integer' },
+                                  message: 'must be integer',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err262];
+                                } else {
+                                  vErrors.push(err262);
+                                }
+                                errors++;
+                              }
+                              if (typeof data111 == 'number' && isFinite(data111)) {
+                                if (data111 > 65535 || isNaN(data111)) {
+                                  const err263 = {
+                                    instancePath:
+                                      instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/port',
+                                    schemaPath:
+                                      '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/port/maximum',
+                                    keyword: 'maximum',
+                                    params: { comparison: '<=', limit: 65535 },
+                                    message: 'must be <= 65535',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err263];
+                                  } else {
+                                    vErrors.push(err263);
+                                  }
+                                  errors++;
+                                }
+                                if (data111 < 1 || isNaN(data111)) {
+                                  const err264 = {
+                                    instancePath:
+                                      instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/port',
+                                    schemaPath:
+                                      '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/port/minimum',
+                                    keyword: 'minimum',
+                                    params: { comparison: '>=', limit: 1 },
+                                    message: 'must be >= 1',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err264];
+                                  } else {
+                                    vErrors.push(err264);
+                                  }
+                                  errors++;
+                                }
+                              }
+                            }
+                            if (data109.endPort !== undefined) {
+                              const data112 = data109.endPort;
+                              if (
+                                !(typeof data112 == 'number' && !(data112 % 1) && !isNaN(data112) && isFinite(data112))
+                              ) {
+                                const err265 = {
+                                  instancePath:
+                                    instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/endPort',
+                                  schemaPath:
+                                    '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/endPort/type',
+                                  keyword: 'type',
+                                  params: { type: 'integer' },
+                                  message: 'must be integer',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err265];
+                                } else {
+                                  vErrors.push(err265);
+                                }
+                                errors++;
+                              }
+                              if (typeof data112 == 'number' && isFinite(data112)) {
+                                if (data112 > 65535 || isNaN(data112)) {
+                                  const err266 = {
+                                    instancePath:
+                                      instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/endPort',
+                                    schemaPath:
+                                      '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/endPort/maximum',
+                                    keyword: 'maximum',
+                                    params: { comparison: '<=', limit: 65535 },
+                                    message: 'must be <= 65535',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err266];
+                                  } else {
+                                    vErrors.push(err266);
+                                  }
+                                  errors++;
+                                }
+                                if (data112 < 1 || isNaN(data112)) {
+                                  const err267 = {
+                                    instancePath:
+                                      instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/endPort',
+                                    schemaPath:
+                                      '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/properties/endPort/minimum',
+                                    keyword: 'minimum',
+                                    params: { comparison: '>=', limit: 1 },
+                                    message: 'must be >= 1',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err267];
+                                  } else {
+                                    vErrors.push(err267);
+                                  }
+                                  errors++;
+                                }
+                              }
+                            }
+                          } else {
+                            const err268 = {
+                              instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25,
+                              schemaPath:
+                                '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err268];
+                            } else {
+                              vErrors.push(err268);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err269 = {
+                          instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
+                          schemaPath:
+                            '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err269];
+                        } else {
+                          vErrors.push(err269);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err256 = {
+                    const err270 = {
                       instancePath: instancePath + '/spec/isolation/allowFrom/' + i24,
                       schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/items/type',
                       keyword: 'type',
@@ -9651,15 +9933,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err256];
+                      vErrors = [err270];
                     } else {
-                      vErrors.push(err256);
+                      vErrors.push(err270);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err257 = {
+                const err271 = {
                   instancePath: instancePath + '/spec/isolation/allowFrom',
                   schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/type',
                   keyword: 'type',
@@ -9667,15 +9949,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err257];
+                  vErrors = [err271];
                 } else {
-                  vErrors.push(err257);
+                  vErrors.push(err271);
                 }
                 errors++;
               }
             }
           } else {
-            const err258 = {
+            const err272 = {
               instancePath: instancePath + '/spec/isolation',
               schemaPath: '#/properties/spec/properties/isolation/type',
               keyword: 'type',
@@ -9683,18 +9965,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err258];
+              vErrors = [err272];
             } else {
-              vErrors.push(err258);
+              vErrors.push(err272);
             }
             errors++;
           }
         }
         if (data3.dhcp !== undefined) {
-          const data108 = data3.dhcp;
-          if (data108 && typeof data108 == 'object' && !Array.isArray(data108)) {
-            if (data108.mode === undefined) {
-              const err259 = {
+          const data113 = data3.dhcp;
+          if (data113 && typeof data113 == 'object' && !Array.isArray(data113)) {
+            if (data113.mode === undefined) {
+              const err273 = {
                 instancePath: instancePath + '/spec/dhcp',
                 schemaPath: '#/properties/spec/properties/dhcp/required',
                 keyword: 'required',
@@ -9702,14 +9984,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err259];
+                vErrors = [err273];
               } else {
-                vErrors.push(err259);
+                vErrors.push(err273);
               }
               errors++;
             }
-            if (data108.leaseSeconds === undefined) {
-              const err260 = {
+            if (data113.leaseSeconds === undefined) {
+              const err274 = {
                 instancePath: instancePath + '/spec/dhcp',
                 schemaPath: '#/properties/spec/properties/dhcp/required',
                 keyword: 'required',
@@ -9717,41 +9999,41 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'leaseSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err260];
+                vErrors = [err274];
               } else {
-                vErrors.push(err260);
+                vErrors.push(err274);
               }
               errors++;
             }
-            for (const key31 in data108) {
+            for (const key32 in data113) {
               if (
                 !(
-                  key31 === 'mode' ||
-                  key31 === 'leaseSeconds' ||
-                  key31 === 'dnsServers' ||
-                  key31 === 'searchDomains' ||
-                  key31 === 'ntpServers'
+                  key32 === 'mode' ||
+                  key32 === 'leaseSeconds' ||
+                  key32 === 'dnsServers' ||
+                  key32 === 'searchDomains' ||
+                  key32 === 'ntpServers'
                 )
               ) {
-                const err261 = {
+                const err275 = {
                   instancePath: instancePath + '/spec/dhcp',
                   schemaPath: '#/properties/spec/properties/dhcp/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key31 },
+                  params: { additionalProperty: key32 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err261];
+                  vErrors = [err275];
                 } else {
-                  vErrors.push(err261);
+                  vErrors.push(err275);
                 }
                 errors++;
               }
             }
-            if (data108.mode !== undefined) {
-              const data109 = data108.mode;
-              if (typeof data109 !== 'string') {
-                const err262 = {
+            if (data113.mode !== undefined) {
+              const data114 = data113.mode;
+              if (typeof data114 !== 'string') {
+                const err276 = {
                   instancePath: instancePath + '/spec/dhcp/mode',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/mode/type',
                   keyword: 'type',
@@ -9759,14 +10041,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err262];
+                  vErrors = [err276];
                 } else {
-                  vErrors.push(err262);
+                  vErrors.push(err276);
                 }
                 errors++;
               }
-              if (!(data109 === 'Enabled' || data109 === 'Disabled')) {
-                const err263 = {
+              if (!(data114 === 'Enabled' || data114 === 'Disabled')) {
+                const err277 = {
                   instancePath: instancePath + '/spec/dhcp/mode',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/mode/enum',
                   keyword: 'enum',
@@ -9774,261 +10056,22 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err263];
+                  vErrors = [err277];
                 } else {
-                  vErrors.push(err263);
+                  vErrors.push(err277);
                 }
                 errors++;
               }
             }
-            if (data108.leaseSeconds !== undefined) {
-              const data110 = data108.leaseSeconds;
-              if (!(typeof data110 == 'number' && !(data110 % 1) && !isNaN(data110) && isFinite(data110))) {
-                const err264 = {
+            if (data113.leaseSeconds !== undefined) {
+              const data115 = data113.leaseSeconds;
+              if (!(typeof data115 == 'number' && !(data115 % 1) && !isNaN(data115) && isFinite(data115))) {
+                const err278 = {
                   instancePath: instancePath + '/spec/dhcp/leaseSeconds',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err264];
-                } else {
-                  vErrors.push(err264);
-                }
-                errors++;
-              }
-              if (typeof data110 == 'number' && isFinite(data110)) {
-                if (data110 > 31536000 || isNaN(data110)) {
-                  const err265 = {
-                    instancePath: instancePath + '/spec/dhcp/leaseSeconds',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 31536000 },
-                    message: 'must be <= 31536000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err265];
-                  } else {
-                    vErrors.push(err265);
-                  }
-                  errors++;
-                }
-                if (data110 < 60 || isNaN(data110)) {
-                  const err266 = {
-                    instancePath: instancePath + '/spec/dhcp/leaseSeconds',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 60 },
-                    message: 'must be >= 60',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err266];
-                  } else {
-                    vErrors.push(err266);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data108.dnsServers !== undefined) {
-              const data111 = data108.dnsServers;
-              if (Array.isArray(data111)) {
-                if (data111.length > 4) {
-                  const err267 = {
-                    instancePath: instancePath + '/spec/dhcp/dnsServers',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 4 },
-                    message: 'must NOT have more than 4 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err267];
-                  } else {
-                    vErrors.push(err267);
-                  }
-                  errors++;
-                }
-                const len22 = data111.length;
-                for (let i25 = 0; i25 < len22; i25++) {
-                  const data112 = data111[i25];
-                  if (typeof data112 === 'string') {
-                    if (data112.length > 64) {
-                      const err268 = {
-                        instancePath: instancePath + '/spec/dhcp/dnsServers/' + i25,
-                        schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err268];
-                      } else {
-                        vErrors.push(err268);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err269 = {
-                      instancePath: instancePath + '/spec/dhcp/dnsServers/' + i25,
-                      schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err269];
-                    } else {
-                      vErrors.push(err269);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err270 = {
-                  instancePath: instancePath + '/spec/dhcp/dnsServers',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/type',
-                  keyword: 'type',
-                  params: { type: 'array' },
-                  message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err270];
-                } else {
-                  vErrors.push(err270);
-                }
-                errors++;
-              }
-            }
-            if (data108.searchDomains !== undefined) {
-              const data113 = data108.searchDomains;
-              if (Array.isArray(data113)) {
-                if (data113.length > 8) {
-                  const err271 = {
-                    instancePath: instancePath + '/spec/dhcp/searchDomains',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 8 },
-                    message: 'must NOT have more than 8 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err271];
-                  } else {
-                    vErrors.push(err271);
-                  }
-                  errors++;
-                }
-                const len23 = data113.length;
-                for (let i26 = 0; i26 < len23; i26++) {
-                  const data114 = data113[i26];
-                  if (typeof data114 === 'string') {
-                    if (data114.length > 253) {
-                      const err272 = {
-                        instancePath: instancePath + '/spec/dhcp/searchDomains/' + i26,
-                        schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 253 },
-                        message: 'must NOT have more than 253 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err272];
-                      } else {
-                        vErrors.push(err272);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err273 = {
-                      instancePath: instancePath + '/spec/dhcp/searchDomains/' + i26,
-                      schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err273];
-                    } else {
-                      vErrors.push(err273);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err274 = {
-                  instancePath: instancePath + '/spec/dhcp/searchDomains',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/type',
-                  keyword: 'type',
-                  params: { type: 'array' },
-                  message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err274];
-                } else {
-                  vErrors.push(err274);
-                }
-                errors++;
-              }
-            }
-            if (data108.ntpServers !== undefined) {
-              const data115 = data108.ntpServers;
-              if (Array.isArray(data115)) {
-                if (data115.length > 4) {
-                  const err275 = {
-                    instancePath: instancePath + '/spec/dhcp/ntpServers',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 4 },
-                    message: 'must NOT have more than 4 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err275];
-                  } else {
-                    vErrors.push(err275);
-                  }
-                  errors++;
-                }
-                const len24 = data115.length;
-                for (let i27 = 0; i27 < len24; i27++) {
-                  const data116 = data115[i27];
-                  if (typeof data116 === 'string') {
-                    if (data116.length > 64) {
-                      const err276 = {
-                        instancePath: instancePath + '/spec/dhcp/ntpServers/' + i27,
-                        schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err276];
-                      } else {
-                        vErrors.push(err276);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err277 = {
-                      instancePath: instancePath + '/spec/dhcp/ntpServers/' + i27,
-                      schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err277];
-                    } else {
-                      vErrors.push(err277);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err278 = {
-                  instancePath: instancePath + '/spec/dhcp/ntpServers',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/type',
-                  keyword: 'type',
-                  params: { type: 'array' },
-                  message: 'must be array',
                 };
                 if (vErrors === null) {
                   vErrors = [err278];
@@ -10037,168 +10080,168 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-          } else {
-            const err279 = {
-              instancePath: instancePath + '/spec/dhcp',
-              schemaPath: '#/properties/spec/properties/dhcp/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err279];
-            } else {
-              vErrors.push(err279);
-            }
-            errors++;
-          }
-        }
-        if (data3.evpn !== undefined) {
-          const data117 = data3.evpn;
-          if (data117 && typeof data117 == 'object' && !Array.isArray(data117)) {
-            if (data117.vni === undefined) {
-              const err280 = {
-                instancePath: instancePath + '/spec/evpn',
-                schemaPath: '#/properties/spec/properties/evpn/required',
-                keyword: 'required',
-                params: { missingProperty: 'vni' },
-                message: "must have required property '" + 'vni' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err280];
-              } else {
-                vErrors.push(err280);
-              }
-              errors++;
-            }
-            for (const key32 in data117) {
-              if (!(key32 === 'vni')) {
-                const err281 = {
-                  instancePath: instancePath + '/spec/evpn',
-                  schemaPath: '#/properties/spec/properties/evpn/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key32 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err281];
-                } else {
-                  vErrors.push(err281);
-                }
-                errors++;
-              }
-            }
-            if (data117.vni !== undefined) {
-              const data118 = data117.vni;
-              if (!(typeof data118 == 'number' && !(data118 % 1) && !isNaN(data118) && isFinite(data118))) {
-                const err282 = {
-                  instancePath: instancePath + '/spec/evpn/vni',
-                  schemaPath: '#/properties/spec/properties/evpn/properties/vni/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err282];
-                } else {
-                  vErrors.push(err282);
-                }
-                errors++;
-              }
-              if (typeof data118 == 'number' && isFinite(data118)) {
-                if (data118 > 16777215 || isNaN(data118)) {
-                  const err283 = {
-                    instancePath: instancePath + '/spec/evpn/vni',
-                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/maximum',
+              if (typeof data115 == 'number' && isFinite(data115)) {
+                if (data115 > 31536000 || isNaN(data115)) {
+                  const err279 = {
+                    instancePath: instancePath + '/spec/dhcp/leaseSeconds',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 16777215 },
-                    message: 'must be <= 16777215',
+                    params: { comparison: '<=', limit: 31536000 },
+                    message: 'must be <= 31536000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err283];
+                    vErrors = [err279];
                   } else {
-                    vErrors.push(err283);
+                    vErrors.push(err279);
                   }
                   errors++;
                 }
-                if (data118 < 1 || isNaN(data118)) {
-                  const err284 = {
-                    instancePath: instancePath + '/spec/evpn/vni',
-                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/minimum',
+                if (data115 < 60 || isNaN(data115)) {
+                  const err280 = {
+                    instancePath: instancePath + '/spec/dhcp/leaseSeconds',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/minimum',
                     keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1 },
-                    message: 'must be >= 1',
+                    params: { comparison: '>=', limit: 60 },
+                    message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err284];
+                    vErrors = [err280];
                   } else {
-                    vErrors.push(err284);
+                    vErrors.push(err280);
                   }
                   errors++;
                 }
               }
             }
-          } else {
-            const err285 = {
-              instancePath: instancePath + '/spec/evpn',
-              schemaPath: '#/properties/spec/properties/evpn/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err285];
-            } else {
-              vErrors.push(err285);
-            }
-            errors++;
-          }
-        }
-        if (data3.routerAdvertisements !== undefined) {
-          const data119 = data3.routerAdvertisements;
-          if (data119 && typeof data119 == 'object' && !Array.isArray(data119)) {
-            if (data119.mode === undefined) {
-              const err286 = {
-                instancePath: instancePath + '/spec/routerAdvertisements',
-                schemaPath: '#/properties/spec/properties/routerAdvertisements/required',
-                keyword: 'required',
-                params: { missingProperty: 'mode' },
-                message: "must have required property '" + 'mode' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err286];
+            if (data113.dnsServers !== undefined) {
+              const data116 = data113.dnsServers;
+              if (Array.isArray(data116)) {
+                if (data116.length > 4) {
+                  const err281 = {
+                    instancePath: instancePath + '/spec/dhcp/dnsServers',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 4 },
+                    message: 'must NOT have more than 4 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err281];
+                  } else {
+                    vErrors.push(err281);
+                  }
+                  errors++;
+                }
+                const len23 = data116.length;
+                for (let i26 = 0; i26 < len23; i26++) {
+                  const data117 = data116[i26];
+                  if (typeof data117 === 'string') {
+                    if (data117.length > 64) {
+                      const err282 = {
+                        instancePath: instancePath + '/spec/dhcp/dnsServers/' + i26,
+                        schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err282];
+                      } else {
+                        vErrors.push(err282);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err283 = {
+                      instancePath: instancePath + '/spec/dhcp/dnsServers/' + i26,
+                      schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err283];
+                    } else {
+                      vErrors.push(err283);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                vErrors.push(err286);
-              }
-              errors++;
-            }
-            for (const key33 in data119) {
-              if (!(key33 === 'mode' || key33 === 'minIntervalSeconds' || key33 === 'maxIntervalSeconds')) {
-                const err287 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key33 },
-                  message: 'must NOT have additional properties',
+                const err284 = {
+                  instancePath: instancePath + '/spec/dhcp/dnsServers',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err287];
+                  vErrors = [err284];
                 } else {
-                  vErrors.push(err287);
+                  vErrors.push(err284);
                 }
                 errors++;
               }
             }
-            if (data119.mode !== undefined) {
-              const data120 = data119.mode;
-              if (typeof data120 !== 'string') {
+            if (data113.searchDomains !== undefined) {
+              const data118 = data113.searchDomains;
+              if (Array.isArray(data118)) {
+                if (data118.length > 8) {
+                  const err285 = {
+                    instancePath: instancePath + '/spec/dhcp/searchDomains',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 8 },
+                    message: 'must NOT have more than 8 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err285];
+                  } else {
+                    vErrors.push(err285);
+                  }
+                  errors++;
+                }
+                const len24 = data118.length;
+                for (let i27 = 0; i27 < len24; i27++) {
+                  const data119 = data118[i27];
+                  if (typeof data119 === 'string') {
+                    if (data119.length > 253) {
+                      const err286 = {
+                        instancePath: instancePath + '/spec/dhcp/searchDomains/' + i27,
+                        schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 253 },
+                        message: 'must NOT have more than 253 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err286];
+                      } else {
+                        vErrors.push(err286);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err287 = {
+                      instancePath: instancePath + '/spec/dhcp/searchDomains/' + i27,
+                      schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err287];
+                    } else {
+                      vErrors.push(err287);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
                 const err288 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
+                  instancePath: instancePath + '/spec/dhcp/searchDomains',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/type',
                   keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
+                  params: { type: 'array' },
+                  message: 'must be array',
                 };
                 if (vErrors === null) {
                   vErrors = [err288];
@@ -10207,8 +10250,247 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (!(data120 === 'Disabled' || data120 === 'Stateful' || data120 === 'Stateless')) {
-                const err289 = {
+            }
+            if (data113.ntpServers !== undefined) {
+              const data120 = data113.ntpServers;
+              if (Array.isArray(data120)) {
+                if (data120.length > 4) {
+                  const err289 = {
+                    instancePath: instancePath + '/spec/dhcp/ntpServers',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 4 },
+                    message: 'must NOT have more than 4 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err289];
+                  } else {
+                    vErrors.push(err289);
+                  }
+                  errors++;
+                }
+                const len25 = data120.length;
+                for (let i28 = 0; i28 < len25; i28++) {
+                  const data121 = data120[i28];
+                  if (typeof data121 === 'string') {
+                    if (data121.length > 64) {
+                      const err290 = {
+                        instancePath: instancePath + '/spec/dhcp/ntpServers/' + i28,
+                        schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err290];
+                      } else {
+                        vErrors.push(err290);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err291 = {
+                      instancePath: instancePath + '/spec/dhcp/ntpServers/' + i28,
+                      schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err291];
+                    } else {
+                      vErrors.push(err291);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err292 = {
+                  instancePath: instancePath + '/spec/dhcp/ntpServers',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err292];
+                } else {
+                  vErrors.push(err292);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err293 = {
+              instancePath: instancePath + '/spec/dhcp',
+              schemaPath: '#/properties/spec/properties/dhcp/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err293];
+            } else {
+              vErrors.push(err293);
+            }
+            errors++;
+          }
+        }
+        if (data3.evpn !== undefined) {
+          const data122 = data3.evpn;
+          if (data122 && typeof data122 == 'object' && !Array.isArray(data122)) {
+            if (data122.vni === undefined) {
+              const err294 = {
+                instancePath: instancePath + '/spec/evpn',
+                schemaPath: '#/properties/spec/properties/evpn/required',
+                keyword: 'required',
+                params: { missingProperty: 'vni' },
+                message: "must have required property '" + 'vni' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err294];
+              } else {
+                vErrors.push(err294);
+              }
+              errors++;
+            }
+            for (const key33 in data122) {
+              if (!(key33 === 'vni')) {
+                const err295 = {
+                  instancePath: instancePath + '/spec/evpn',
+                  schemaPath: '#/properties/spec/properties/evpn/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key33 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err295];
+                } else {
+                  vErrors.push(err295);
+                }
+                errors++;
+              }
+            }
+            if (data122.vni !== undefined) {
+              const data123 = data122.vni;
+              if (!(typeof data123 == 'number' && !(data123 % 1) && !isNaN(data123) && isFinite(data123))) {
+                const err296 = {
+                  instancePath: instancePath + '/spec/evpn/vni',
+                  schemaPath: '#/properties/spec/properties/evpn/properties/vni/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err296];
+                } else {
+                  vErrors.push(err296);
+                }
+                errors++;
+              }
+              if (typeof data123 == 'number' && isFinite(data123)) {
+                if (data123 > 16777215 || isNaN(data123)) {
+                  const err297 = {
+                    instancePath: instancePath + '/spec/evpn/vni',
+                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 16777215 },
+                    message: 'must be <= 16777215',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err297];
+                  } else {
+                    vErrors.push(err297);
+                  }
+                  errors++;
+                }
+                if (data123 < 1 || isNaN(data123)) {
+                  const err298 = {
+                    instancePath: instancePath + '/spec/evpn/vni',
+                    schemaPath: '#/properties/spec/properties/evpn/properties/vni/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err298];
+                  } else {
+                    vErrors.push(err298);
+                  }
+                  errors++;
+                }
+              }
+            }
+          } else {
+            const err299 = {
+              instancePath: instancePath + '/spec/evpn',
+              schemaPath: '#/properties/spec/properties/evpn/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err299];
+            } else {
+              vErrors.push(err299);
+            }
+            errors++;
+          }
+        }
+        if (data3.routerAdvertisements !== undefined) {
+          const data124 = data3.routerAdvertisements;
+          if (data124 && typeof data124 == 'object' && !Array.isArray(data124)) {
+            if (data124.mode === undefined) {
+              const err300 = {
+                instancePath: instancePath + '/spec/routerAdvertisements',
+                schemaPath: '#/properties/spec/properties/routerAdvertisements/required',
+                keyword: 'required',
+                params: { missingProperty: 'mode' },
+                message: "must have required property '" + 'mode' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err300];
+              } else {
+                vErrors.push(err300);
+              }
+              errors++;
+            }
+            for (const key34 in data124) {
+              if (!(key34 === 'mode' || key34 === 'minIntervalSeconds' || key34 === 'maxIntervalSeconds')) {
+                const err301 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key34 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err301];
+                } else {
+                  vErrors.push(err301);
+                }
+                errors++;
+              }
+            }
+            if (data124.mode !== undefined) {
+              const data125 = data124.mode;
+              if (typeof data125 !== 'string') {
+                const err302 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err302];
+                } else {
+                  vErrors.push(err302);
+                }
+                errors++;
+              }
+              if (!(data125 === 'Disabled' || data125 === 'Stateful' || data125 === 'Stateless')) {
+                const err303 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/mode',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/enum',
                   keyword: 'enum',
@@ -10218,17 +10500,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err289];
+                  vErrors = [err303];
                 } else {
-                  vErrors.push(err289);
+                  vErrors.push(err303);
                 }
                 errors++;
               }
             }
-            if (data119.minIntervalSeconds !== undefined) {
-              const data121 = data119.minIntervalSeconds;
-              if (!(typeof data121 == 'number' && !(data121 % 1) && !isNaN(data121) && isFinite(data121))) {
-                const err290 = {
+            if (data124.minIntervalSeconds !== undefined) {
+              const data126 = data124.minIntervalSeconds;
+              if (!(typeof data126 == 'number' && !(data126 % 1) && !isNaN(data126) && isFinite(data126))) {
+                const err304 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/type',
                   keyword: 'type',
@@ -10236,15 +10518,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err290];
+                  vErrors = [err304];
                 } else {
-                  vErrors.push(err290);
+                  vErrors.push(err304);
                 }
                 errors++;
               }
-              if (typeof data121 == 'number' && isFinite(data121)) {
-                if (data121 > 1350 || isNaN(data121)) {
-                  const err291 = {
+              if (typeof data126 == 'number' && isFinite(data126)) {
+                if (data126 > 1350 || isNaN(data126)) {
+                  const err305 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/maximum',
@@ -10253,14 +10535,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1350',
                   };
                   if (vErrors === null) {
-                    vErrors = [err291];
+                    vErrors = [err305];
                   } else {
-                    vErrors.push(err291);
+                    vErrors.push(err305);
                   }
                   errors++;
                 }
-                if (data121 < 3 || isNaN(data121)) {
-                  const err292 = {
+                if (data126 < 3 || isNaN(data126)) {
+                  const err306 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/minimum',
@@ -10269,18 +10551,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 3',
                   };
                   if (vErrors === null) {
-                    vErrors = [err292];
+                    vErrors = [err306];
                   } else {
-                    vErrors.push(err292);
+                    vErrors.push(err306);
                   }
                   errors++;
                 }
               }
             }
-            if (data119.maxIntervalSeconds !== undefined) {
-              const data122 = data119.maxIntervalSeconds;
-              if (!(typeof data122 == 'number' && !(data122 % 1) && !isNaN(data122) && isFinite(data122))) {
-                const err293 = {
+            if (data124.maxIntervalSeconds !== undefined) {
+              const data127 = data124.maxIntervalSeconds;
+              if (!(typeof data127 == 'number' && !(data127 % 1) && !isNaN(data127) && isFinite(data127))) {
+                const err307 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/type',
                   keyword: 'type',
@@ -10288,15 +10570,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err293];
+                  vErrors = [err307];
                 } else {
-                  vErrors.push(err293);
+                  vErrors.push(err307);
                 }
                 errors++;
               }
-              if (typeof data122 == 'number' && isFinite(data122)) {
-                if (data122 > 1800 || isNaN(data122)) {
-                  const err294 = {
+              if (typeof data127 == 'number' && isFinite(data127)) {
+                if (data127 > 1800 || isNaN(data127)) {
+                  const err308 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/maximum',
@@ -10305,14 +10587,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err294];
+                    vErrors = [err308];
                   } else {
-                    vErrors.push(err294);
+                    vErrors.push(err308);
                   }
                   errors++;
                 }
-                if (data122 < 4 || isNaN(data122)) {
-                  const err295 = {
+                if (data127 < 4 || isNaN(data127)) {
+                  const err309 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/minimum',
@@ -10321,16 +10603,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 4',
                   };
                   if (vErrors === null) {
-                    vErrors = [err295];
+                    vErrors = [err309];
                   } else {
-                    vErrors.push(err295);
+                    vErrors.push(err309);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err296 = {
+            const err310 = {
               instancePath: instancePath + '/spec/routerAdvertisements',
               schemaPath: '#/properties/spec/properties/routerAdvertisements/type',
               keyword: 'type',
@@ -10338,15 +10620,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err296];
+              vErrors = [err310];
             } else {
-              vErrors.push(err296);
+              vErrors.push(err310);
             }
             errors++;
           }
         }
       } else {
-        const err297 = {
+        const err311 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -10354,17 +10636,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err297];
+          vErrors = [err311];
         } else {
-          vErrors.push(err297);
+          vErrors.push(err311);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data123 = data.status;
-      if (!(data123 && typeof data123 == 'object' && !Array.isArray(data123))) {
-        const err298 = {
+      const data128 = data.status;
+      if (!(data128 && typeof data128 == 'object' && !Array.isArray(data128))) {
+        const err312 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -10372,15 +10654,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err298];
+          vErrors = [err312];
         } else {
-          vErrors.push(err298);
+          vErrors.push(err312);
         }
         errors++;
       }
     }
   } else {
-    const err299 = {
+    const err313 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -10388,9 +10670,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err299];
+      vErrors = [err313];
     } else {
-      vErrors.push(err299);
+      vErrors.push(err313);
     }
     errors++;
   }
@@ -10585,7 +10867,25 @@ const schema15 = {
           maxItems: 16,
           items: {
             type: 'object',
-            properties: { subnet: { type: 'string', maxLength: 63 }, cidr: { type: 'string', maxLength: 64 } },
+            properties: {
+              subnet: { type: 'string', maxLength: 63 },
+              cidr: { type: 'string', maxLength: 64 },
+              ports: {
+                type: 'array',
+                minItems: 1,
+                maxItems: 16,
+                items: {
+                  type: 'object',
+                  properties: {
+                    protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                    port: { type: 'integer', minimum: 1, maximum: 65535 },
+                    endPort: { type: 'integer', minimum: 1, maximum: 65535 },
+                  },
+                  required: ['protocol'],
+                  additionalProperties: false,
+                },
+              },
+            },
             required: [],
             additionalProperties: false,
           },
@@ -13822,7 +14122,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               const data72 = data71[i11];
               if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
                 for (const key21 in data72) {
-                  if (!(key21 === 'subnet' || key21 === 'cidr')) {
+                  if (!(key21 === 'subnet' || key21 === 'cidr' || key21 === 'ports')) {
                     const err178 = {
                       instancePath: instancePath + '/spec/allowFrom/' + i11,
                       schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
@@ -13906,214 +14206,211 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-              } else {
-                const err183 = {
-                  instancePath: instancePath + '/spec/allowFrom/' + i11,
-                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err183];
-                } else {
-                  vErrors.push(err183);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err184 = {
-              instancePath: instancePath + '/spec/allowFrom',
-              schemaPath: '#/properties/spec/properties/allowFrom/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err184];
-            } else {
-              vErrors.push(err184);
-            }
-            errors++;
-          }
-        }
-        if (data3.interfaces !== undefined) {
-          const data75 = data3.interfaces;
-          if (typeof data75 !== 'string') {
-            const err185 = {
-              instancePath: instancePath + '/spec/interfaces',
-              schemaPath: '#/properties/spec/properties/interfaces/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err185];
-            } else {
-              vErrors.push(err185);
-            }
-            errors++;
-          }
-          if (!(data75 === 'All' || data75 === 'Additional')) {
-            const err186 = {
-              instancePath: instancePath + '/spec/interfaces',
-              schemaPath: '#/properties/spec/properties/interfaces/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema15.properties.spec.properties.interfaces.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err186];
-            } else {
-              vErrors.push(err186);
-            }
-            errors++;
-          }
-        }
-        if (data3.grants !== undefined) {
-          const data76 = data3.grants;
-          if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
-            for (const key22 in data76) {
-              if (!(key22 === 'nodeEgress' || key22 === 'exposedServices' || key22 === 'sharedServices')) {
-                const err187 = {
-                  instancePath: instancePath + '/spec/grants',
-                  schemaPath: '#/properties/spec/properties/grants/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key22 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err187];
-                } else {
-                  vErrors.push(err187);
-                }
-                errors++;
-              }
-            }
-            if (data76.nodeEgress !== undefined) {
-              if (typeof data76.nodeEgress !== 'boolean') {
-                const err188 = {
-                  instancePath: instancePath + '/spec/grants/nodeEgress',
-                  schemaPath: '#/properties/spec/properties/grants/properties/nodeEgress/type',
-                  keyword: 'type',
-                  params: { type: 'boolean' },
-                  message: 'must be boolean',
-                };
-                if (vErrors === null) {
-                  vErrors = [err188];
-                } else {
-                  vErrors.push(err188);
-                }
-                errors++;
-              }
-            }
-            if (data76.exposedServices !== undefined) {
-              if (typeof data76.exposedServices !== 'boolean') {
-                const err189 = {
-                  instancePath: instancePath + '/spec/grants/exposedServices',
-                  schemaPath: '#/properties/spec/properties/grants/properties/exposedServices/type',
-                  keyword: 'type',
-                  params: { type: 'boolean' },
-                  message: 'must be boolean',
-                };
-                if (vErrors === null) {
-                  vErrors = [err189];
-                } else {
-                  vErrors.push(err189);
-                }
-                errors++;
-              }
-            }
-            if (data76.sharedServices !== undefined) {
-              const data79 = data76.sharedServices;
-              if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
-                if (data79.namespaceSelector === undefined) {
-                  const err190 = {
-                    instancePath: instancePath + '/spec/grants/sharedServices',
-                    schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespaceSelector' },
-                    message: "must have required property '" + 'namespaceSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err190];
-                  } else {
-                    vErrors.push(err190);
-                  }
-                  errors++;
-                }
-                for (const key23 in data79) {
-                  if (!(key23 === 'namespaceSelector')) {
-                    const err191 = {
-                      instancePath: instancePath + '/spec/grants/sharedServices',
-                      schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key23 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err191];
-                    } else {
-                      vErrors.push(err191);
-                    }
-                    errors++;
-                  }
-                }
-                if (data79.namespaceSelector !== undefined) {
-                  const data80 = data79.namespaceSelector;
-                  if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
-                    for (const key24 in data80) {
-                      if (!(key24 === 'matchLabels' || key24 === 'matchExpressions')) {
-                        const err192 = {
-                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
-                          schemaPath:
-                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key24 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err192];
-                        } else {
-                          vErrors.push(err192);
-                        }
-                        errors++;
+                if (data72.ports !== undefined) {
+                  const data75 = data72.ports;
+                  if (Array.isArray(data75)) {
+                    if (data75.length > 16) {
+                      const err183 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err183];
+                      } else {
+                        vErrors.push(err183);
                       }
+                      errors++;
                     }
-                    if (data80.matchLabels !== undefined) {
-                      const data81 = data80.matchLabels;
-                      if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
-                        if (Object.keys(data81).length > 32) {
-                          const err193 = {
-                            instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
-                            schemaPath:
-                              '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/maxProperties',
-                            keyword: 'maxProperties',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 properties',
+                    if (data75.length < 1) {
+                      const err184 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err184];
+                      } else {
+                        vErrors.push(err184);
+                      }
+                      errors++;
+                    }
+                    const len11 = data75.length;
+                    for (let i12 = 0; i12 < len11; i12++) {
+                      const data76 = data75[i12];
+                      if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
+                        if (data76.protocol === undefined) {
+                          const err185 = {
+                            instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12,
+                            schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'protocol' },
+                            message: "must have required property '" + 'protocol' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err193];
+                            vErrors = [err185];
                           } else {
-                            vErrors.push(err193);
+                            vErrors.push(err185);
                           }
                           errors++;
                         }
-                        for (const key25 in data81) {
-                          const data82 = data81[key25];
-                          if (typeof data82 === 'string') {
-                            if (data82.length > 63) {
-                              const err194 = {
-                                instancePath:
-                                  instancePath +
-                                  '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
-                                  key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                        for (const key22 in data76) {
+                          if (!(key22 === 'protocol' || key22 === 'port' || key22 === 'endPort')) {
+                            const err186 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12,
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key22 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err186];
+                            } else {
+                              vErrors.push(err186);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data76.protocol !== undefined) {
+                          const data77 = data76.protocol;
+                          if (typeof data77 !== 'string') {
+                            const err187 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/protocol',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err187];
+                            } else {
+                              vErrors.push(err187);
+                            }
+                            errors++;
+                          }
+                          if (!(data77 === 'TCP' || data77 === 'UDP' || data77 === 'SCTP')) {
+                            const err188 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/protocol',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema15.properties.spec.properties.allowFrom.items.properties.ports.items.properties
+                                    .protocol.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err188];
+                            } else {
+                              vErrors.push(err188);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data76.port !== undefined) {
+                          const data78 = data76.port;
+                          if (!(typeof data78 == 'number' && !(data78 % 1) && !isNaN(data78) && isFinite(data78))) {
+                            const err189 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/port',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/type',
+                              keyword: 'type',
+                              params: { type: 'integer' },
+                              message: 'must be integer',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err189];
+                            } else {
+                              vErrors.push(err189);
+                            }
+                            errors++;
+                          }
+                          if (typeof data78 == 'number' && isFinite(data78)) {
+                            if (data78 > 65535 || isNaN(data78)) {
+                              const err190 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/port',
                                 schemaPath:
-                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 63 },
-                                message: 'must NOT have more than 63 characters',
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/maximum',
+                                keyword: 'maximum',
+                                params: { comparison: '<=', limit: 65535 },
+                                message: 'must be <= 65535',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err190];
+                              } else {
+                                vErrors.push(err190);
+                              }
+                              errors++;
+                            }
+                            if (data78 < 1 || isNaN(data78)) {
+                              const err191 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/port',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/minimum',
+                                keyword: 'minimum',
+                                params: { comparison: '>=', limit: 1 },
+                                message: 'must be >= 1',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err191];
+                              } else {
+                                vErrors.push(err191);
+                              }
+                              errors++;
+                            }
+                          }
+                        }
+                        if (data76.endPort !== undefined) {
+                          const data79 = data76.endPort;
+                          if (!(typeof data79 == 'number' && !(data79 % 1) && !isNaN(data79) && isFinite(data79))) {
+                            const err192 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/endPort',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/type',
+                              keyword: 'type',
+                              params: { type: 'integer' },
+                              message: 'must be integer',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err192];
+                            } else {
+                              vErrors.push(err192);
+                            }
+                            errors++;
+                          }
+                          if (typeof data79 == 'number' && isFinite(data79)) {
+                            if (data79 > 65535 || isNaN(data79)) {
+                              const err193 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/endPort',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/maximum',
+                                keyword: 'maximum',
+                                params: { comparison: '<=', limit: 65535 },
+                                message: 'must be <= 65535',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err193];
+                              } else {
+                                vErrors.push(err193);
+                              }
+                              errors++;
+                            }
+                            if (data79 < 1 || isNaN(data79)) {
+                              const err194 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/endPort',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/minimum',
+                                keyword: 'minimum',
+                                params: { comparison: '>=', limit: 1 },
+                                message: 'must be >= 1',
                               };
                               if (vErrors === null) {
                                 vErrors = [err194];
@@ -14122,12 +14419,262 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               }
                               errors++;
                             }
+                          }
+                        }
+                      } else {
+                        const err195 = {
+                          instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12,
+                          schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err195];
+                        } else {
+                          vErrors.push(err195);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err196 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err196];
+                    } else {
+                      vErrors.push(err196);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err197 = {
+                  instancePath: instancePath + '/spec/allowFrom/' + i11,
+                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err197];
+                } else {
+                  vErrors.push(err197);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err198 = {
+              instancePath: instancePath + '/spec/allowFrom',
+              schemaPath: '#/properties/spec/properties/allowFrom/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err198];
+            } else {
+              vErrors.push(err198);
+            }
+            errors++;
+          }
+        }
+        if (data3.interfaces !== undefined) {
+          const data80 = data3.interfaces;
+          if (typeof data80 !== 'string') {
+            const err199 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err199];
+            } else {
+              vErrors.push(err199);
+            }
+            errors++;
+          }
+          if (!(data80 === 'All' || data80 === 'Additional')) {
+            const err200 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema15.properties.spec.properties.interfaces.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err200];
+            } else {
+              vErrors.push(err200);
+            }
+            errors++;
+          }
+        }
+        if (data3.grants !== undefined) {
+          const data81 = data3.grants;
+          if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
+            for (const key23 in data81) {
+              if (!(key23 === 'nodeEgress' || key23 === 'exposedServices' || key23 === 'sharedServices')) {
+                const err201 = {
+                  instancePath: instancePath + '/spec/grants',
+                  schemaPath: '#/properties/spec/properties/grants/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key23 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err201];
+                } else {
+                  vErrors.push(err201);
+                }
+                errors++;
+              }
+            }
+            if (data81.nodeEgress !== undefined) {
+              if (typeof data81.nodeEgress !== 'boolean') {
+                const err202 = {
+                  instancePath: instancePath + '/spec/grants/nodeEgress',
+                  schemaPath: '#/properties/spec/properties/grants/properties/nodeEgress/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err202];
+                } else {
+                  vErrors.push(err202);
+                }
+                errors++;
+              }
+            }
+            if (data81.exposedServices !== undefined) {
+              if (typeof data81.exposedServices !== 'boolean') {
+                const err203 = {
+                  instancePath: instancePath + '/spec/grants/exposedServices',
+                  schemaPath: '#/properties/spec/properties/grants/properties/exposedServices/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err203];
+                } else {
+                  vErrors.push(err203);
+                }
+                errors++;
+              }
+            }
+            if (data81.sharedServices !== undefined) {
+              const data84 = data81.sharedServices;
+              if (data84 && typeof data84 == 'object' && !Array.isArray(data84)) {
+                if (data84.namespaceSelector === undefined) {
+                  const err204 = {
+                    instancePath: instancePath + '/spec/grants/sharedServices',
+                    schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err204];
+                  } else {
+                    vErrors.push(err204);
+                  }
+                  errors++;
+                }
+                for (const key24 in data84) {
+                  if (!(key24 === 'namespaceSelector')) {
+                    const err205 = {
+                      instancePath: instancePath + '/spec/grants/sharedServices',
+                      schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key24 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err205];
+                    } else {
+                      vErrors.push(err205);
+                    }
+                    errors++;
+                  }
+                }
+                if (data84.namespaceSelector !== undefined) {
+                  const data85 = data84.namespaceSelector;
+                  if (data85 && typeof data85 == 'object' && !Array.isArray(data85)) {
+                    for (const key25 in data85) {
+                      if (!(key25 === 'matchLabels' || key25 === 'matchExpressions')) {
+                        const err206 = {
+                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key25 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err206];
+                        } else {
+                          vErrors.push(err206);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data85.matchLabels !== undefined) {
+                      const data86 = data85.matchLabels;
+                      if (data86 && typeof data86 == 'object' && !Array.isArray(data86)) {
+                        if (Object.keys(data86).length > 32) {
+                          const err207 = {
+                            instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err207];
                           } else {
-                            const err195 = {
+                            vErrors.push(err207);
+                          }
+                          errors++;
+                        }
+                        for (const key26 in data86) {
+                          const data87 = data86[key26];
+                          if (typeof data87 === 'string') {
+                            if (data87.length > 63) {
+                              const err208 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
+                                  key26.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err208];
+                              } else {
+                                vErrors.push(err208);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err209 = {
                               instancePath:
                                 instancePath +
                                 '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
-                                key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                key26.replace(/~/g, '~0').replace(/\//g, '~1'),
                               schemaPath:
                                 '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
                               keyword: 'type',
@@ -14135,15 +14682,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err195];
+                              vErrors = [err209];
                             } else {
-                              vErrors.push(err195);
+                              vErrors.push(err209);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err196 = {
+                        const err210 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/type',
@@ -14152,18 +14699,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err196];
+                          vErrors = [err210];
                         } else {
-                          vErrors.push(err196);
+                          vErrors.push(err210);
                         }
                         errors++;
                       }
                     }
-                    if (data80.matchExpressions !== undefined) {
-                      const data83 = data80.matchExpressions;
-                      if (Array.isArray(data83)) {
-                        if (data83.length > 16) {
-                          const err197 = {
+                    if (data85.matchExpressions !== undefined) {
+                      const data88 = data85.matchExpressions;
+                      if (Array.isArray(data88)) {
+                        if (data88.length > 16) {
+                          const err211 = {
                             instancePath:
                               instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
                             schemaPath:
@@ -14173,22 +14720,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err197];
+                            vErrors = [err211];
                           } else {
-                            vErrors.push(err197);
+                            vErrors.push(err211);
                           }
                           errors++;
                         }
-                        const len11 = data83.length;
-                        for (let i12 = 0; i12 < len11; i12++) {
-                          const data84 = data83[i12];
-                          if (data84 && typeof data84 == 'object' && !Array.isArray(data84)) {
-                            if (data84.key === undefined) {
-                              const err198 = {
+                        const len12 = data88.length;
+                        for (let i13 = 0; i13 < len12; i13++) {
+                          const data89 = data88[i13];
+                          if (data89 && typeof data89 == 'object' && !Array.isArray(data89)) {
+                            if (data89.key === undefined) {
+                              const err212 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                  i12,
+                                  i13,
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -14196,18 +14743,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err198];
+                                vErrors = [err212];
                               } else {
-                                vErrors.push(err198);
+                                vErrors.push(err212);
                               }
                               errors++;
                             }
-                            if (data84.operator === undefined) {
-                              const err199 = {
+                            if (data89.operator === undefined) {
+                              const err213 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                  i12,
+                                  i13,
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -14215,42 +14762,42 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err199];
+                                vErrors = [err213];
                               } else {
-                                vErrors.push(err199);
+                                vErrors.push(err213);
                               }
                               errors++;
                             }
-                            for (const key26 in data84) {
-                              if (!(key26 === 'key' || key26 === 'operator' || key26 === 'values')) {
-                                const err200 = {
+                            for (const key27 in data89) {
+                              if (!(key27 === 'key' || key27 === 'operator' || key27 === 'values')) {
+                                const err214 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i12,
+                                    i13,
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
-                                  params: { additionalProperty: key26 },
+                                  params: { additionalProperty: key27 },
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err200];
+                                  vErrors = [err214];
                                 } else {
-                                  vErrors.push(err200);
+                                  vErrors.push(err214);
                                 }
                                 errors++;
                               }
                             }
-                            if (data84.key !== undefined) {
-                              const data85 = data84.key;
-                              if (typeof data85 === 'string') {
-                                if (data85.length > 317) {
-                                  const err201 = {
+                            if (data89.key !== undefined) {
+                              const data90 = data89.key;
+                              if (typeof data90 === 'string') {
+                                if (data90.length > 317) {
+                                  const err215 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                      i12 +
+                                      i13 +
                                       '/key',
                                     schemaPath:
                                       '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -14259,18 +14806,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err201];
+                                    vErrors = [err215];
                                   } else {
-                                    vErrors.push(err201);
+                                    vErrors.push(err215);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err202 = {
+                                const err216 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i12 +
+                                    i13 +
                                     '/key',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
@@ -14279,21 +14826,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err202];
+                                  vErrors = [err216];
                                 } else {
-                                  vErrors.push(err202);
+                                  vErrors.push(err216);
                                 }
                                 errors++;
                               }
                             }
-                            if (data84.operator !== undefined) {
-                              const data86 = data84.operator;
-                              if (typeof data86 !== 'string') {
-                                const err203 = {
+                            if (data89.operator !== undefined) {
+                              const data91 = data89.operator;
+                              if (typeof data91 !== 'string') {
+                                const err217 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i12 +
+                                    i13 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
@@ -14302,25 +14849,25 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err203];
+                                  vErrors = [err217];
                                 } else {
-                                  vErrors.push(err203);
+                                  vErrors.push(err217);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data86 === 'In' ||
-                                  data86 === 'NotIn' ||
-                                  data86 === 'Exists' ||
-                                  data86 === 'DoesNotExist'
+                                  data91 === 'In' ||
+                                  data91 === 'NotIn' ||
+                                  data91 === 'Exists' ||
+                                  data91 === 'DoesNotExist'
                                 )
                               ) {
-                                const err204 = {
+                                const err218 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i12 +
+                                    i13 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -14333,22 +14880,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err204];
+                                  vErrors = [err218];
                                 } else {
-                                  vErrors.push(err204);
+                                  vErrors.push(err218);
                                 }
                                 errors++;
                               }
                             }
-                            if (data84.values !== undefined) {
-                              const data87 = data84.values;
-                              if (Array.isArray(data87)) {
-                                if (data87.length > 32) {
-                                  const err205 = {
+                            if (data89.values !== undefined) {
+                              const data92 = data89.values;
+                              if (Array.isArray(data92)) {
+                                if (data92.length > 32) {
+                                  const err219 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                      i12 +
+                                      i13 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -14357,24 +14904,24 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err205];
+                                    vErrors = [err219];
                                   } else {
-                                    vErrors.push(err205);
+                                    vErrors.push(err219);
                                   }
                                   errors++;
                                 }
-                                const len12 = data87.length;
-                                for (let i13 = 0; i13 < len12; i13++) {
-                                  const data88 = data87[i13];
-                                  if (typeof data88 === 'string') {
-                                    if (data88.length > 63) {
-                                      const err206 = {
+                                const len13 = data92.length;
+                                for (let i14 = 0; i14 < len13; i14++) {
+                                  const data93 = data92[i14];
+                                  if (typeof data93 === 'string') {
+                                    if (data93.length > 63) {
+                                      const err220 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                          i12 +
+                                          i13 +
                                           '/values/' +
-                                          i13,
+                                          i14,
                                         schemaPath:
                                           '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -14382,20 +14929,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err206];
+                                        vErrors = [err220];
                                       } else {
-                                        vErrors.push(err206);
+                                        vErrors.push(err220);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err207 = {
+                                    const err221 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                        i12 +
+                                        i13 +
                                         '/values/' +
-                                        i13,
+                                        i14,
                                       schemaPath:
                                         '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -14403,19 +14950,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err207];
+                                      vErrors = [err221];
                                     } else {
-                                      vErrors.push(err207);
+                                      vErrors.push(err221);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err208 = {
+                                const err222 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i12 +
+                                    i13 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
@@ -14424,17 +14971,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err208];
+                                  vErrors = [err222];
                                 } else {
-                                  vErrors.push(err208);
+                                  vErrors.push(err222);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err209 = {
+                            const err223 = {
                               instancePath:
-                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i12,
+                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i13,
                               schemaPath:
                                 '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -14442,15 +14989,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err209];
+                              vErrors = [err223];
                             } else {
-                              vErrors.push(err209);
+                              vErrors.push(err223);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err210 = {
+                        const err224 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/type',
@@ -14459,15 +15006,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err210];
+                          vErrors = [err224];
                         } else {
-                          vErrors.push(err210);
+                          vErrors.push(err224);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err211 = {
+                    const err225 = {
                       instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/type',
@@ -14476,15 +15023,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err211];
+                      vErrors = [err225];
                     } else {
-                      vErrors.push(err211);
+                      vErrors.push(err225);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err212 = {
+                const err226 = {
                   instancePath: instancePath + '/spec/grants/sharedServices',
                   schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/type',
                   keyword: 'type',
@@ -14492,15 +15039,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err212];
+                  vErrors = [err226];
                 } else {
-                  vErrors.push(err212);
+                  vErrors.push(err226);
                 }
                 errors++;
               }
             }
           } else {
-            const err213 = {
+            const err227 = {
               instancePath: instancePath + '/spec/grants',
               schemaPath: '#/properties/spec/properties/grants/type',
               keyword: 'type',
@@ -14508,15 +15055,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err213];
+              vErrors = [err227];
             } else {
-              vErrors.push(err213);
+              vErrors.push(err227);
             }
             errors++;
           }
         }
       } else {
-        const err214 = {
+        const err228 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -14524,17 +15071,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err214];
+          vErrors = [err228];
         } else {
-          vErrors.push(err214);
+          vErrors.push(err228);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data89 = data.status;
-      if (!(data89 && typeof data89 == 'object' && !Array.isArray(data89))) {
-        const err215 = {
+      const data94 = data.status;
+      if (!(data94 && typeof data94 == 'object' && !Array.isArray(data94))) {
+        const err229 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -14542,15 +15089,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err215];
+          vErrors = [err229];
         } else {
-          vErrors.push(err215);
+          vErrors.push(err229);
         }
         errors++;
       }
     }
   } else {
-    const err216 = {
+    const err230 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -14558,9 +15105,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err216];
+      vErrors = [err230];
     } else {
-      vErrors.push(err216);
+      vErrors.push(err230);
     }
     errors++;
   }
@@ -20785,6 +21332,12 @@ const schema19 = {
           items: { type: 'string', maxLength: 63 },
         },
         snat: { type: 'string', enum: ['Enabled', 'Disabled'] },
+        snatService: {
+          type: 'object',
+          properties: { namespace: { type: 'string', maxLength: 63 }, name: { type: 'string', maxLength: 63 } },
+          required: ['namespace', 'name'],
+          additionalProperties: false,
+        },
         snatAddresses: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
       },
       required: ['namespaceSelector', 'gateways', 'priority', 'snat'],
@@ -20956,6 +21509,7 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'destinations' ||
               key1 === 'gateways' ||
               key1 === 'snat' ||
+              key1 === 'snatService' ||
               key1 === 'snatAddresses'
             )
           ) {
@@ -22017,16 +22571,16 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.snatAddresses !== undefined) {
-          const data28 = data3.snatAddresses;
-          if (Array.isArray(data28)) {
-            if (data28.length > 2) {
+        if (data3.snatService !== undefined) {
+          const data28 = data3.snatService;
+          if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
+            if (data28.namespace === undefined) {
               const err67 = {
-                instancePath: instancePath + '/spec/snatAddresses',
-                schemaPath: '#/properties/spec/properties/snatAddresses/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
+                instancePath: instancePath + '/spec/snatService',
+                schemaPath: '#/properties/spec/properties/snatService/required',
+                keyword: 'required',
+                params: { missingProperty: 'namespace' },
+                message: "must have required property '" + 'namespace' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err67];
@@ -22035,13 +22589,13 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data28.length < 1) {
+            if (data28.name === undefined) {
               const err68 = {
-                instancePath: instancePath + '/spec/snatAddresses',
-                schemaPath: '#/properties/spec/properties/snatAddresses/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
+                instancePath: instancePath + '/spec/snatService',
+                schemaPath: '#/properties/spec/properties/snatService/required',
+                keyword: 'required',
+                params: { missingProperty: 'name' },
+                message: "must have required property '" + 'name' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err68];
@@ -22050,12 +22604,146 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data28.length;
-            for (let i8 = 0; i8 < len6; i8++) {
-              const data29 = data28[i8];
+            for (const key8 in data28) {
+              if (!(key8 === 'namespace' || key8 === 'name')) {
+                const err69 = {
+                  instancePath: instancePath + '/spec/snatService',
+                  schemaPath: '#/properties/spec/properties/snatService/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key8 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err69];
+                } else {
+                  vErrors.push(err69);
+                }
+                errors++;
+              }
+            }
+            if (data28.namespace !== undefined) {
+              const data29 = data28.namespace;
               if (typeof data29 === 'string') {
-                if (data29.length > 64) {
-                  const err69 = {
+                if (data29.length > 63) {
+                  const err70 = {
+                    instancePath: instancePath + '/spec/snatService/namespace',
+                    schemaPath: '#/properties/spec/properties/snatService/properties/namespace/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err70];
+                  } else {
+                    vErrors.push(err70);
+                  }
+                  errors++;
+                }
+              } else {
+                const err71 = {
+                  instancePath: instancePath + '/spec/snatService/namespace',
+                  schemaPath: '#/properties/spec/properties/snatService/properties/namespace/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err71];
+                } else {
+                  vErrors.push(err71);
+                }
+                errors++;
+              }
+            }
+            if (data28.name !== undefined) {
+              const data30 = data28.name;
+              if (typeof data30 === 'string') {
+                if (data30.length > 63) {
+                  const err72 = {
+                    instancePath: instancePath + '/spec/snatService/name',
+                    schemaPath: '#/properties/spec/properties/snatService/properties/name/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err72];
+                  } else {
+                    vErrors.push(err72);
+                  }
+                  errors++;
+                }
+              } else {
+                const err73 = {
+                  instancePath: instancePath + '/spec/snatService/name',
+                  schemaPath: '#/properties/spec/properties/snatService/properties/name/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err73];
+                } else {
+                  vErrors.push(err73);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err74 = {
+              instancePath: instancePath + '/spec/snatService',
+              schemaPath: '#/properties/spec/properties/snatService/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err74];
+            } else {
+              vErrors.push(err74);
+            }
+            errors++;
+          }
+        }
+        if (data3.snatAddresses !== undefined) {
+          const data31 = data3.snatAddresses;
+          if (Array.isArray(data31)) {
+            if (data31.length > 2) {
+              const err75 = {
+                instancePath: instancePath + '/spec/snatAddresses',
+                schemaPath: '#/properties/spec/properties/snatAddresses/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err75];
+              } else {
+                vErrors.push(err75);
+              }
+              errors++;
+            }
+            if (data31.length < 1) {
+              const err76 = {
+                instancePath: instancePath + '/spec/snatAddresses',
+                schemaPath: '#/properties/spec/properties/snatAddresses/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err76];
+              } else {
+                vErrors.push(err76);
+              }
+              errors++;
+            }
+            const len6 = data31.length;
+            for (let i8 = 0; i8 < len6; i8++) {
+              const data32 = data31[i8];
+              if (typeof data32 === 'string') {
+                if (data32.length > 64) {
+                  const err77 = {
                     instancePath: instancePath + '/spec/snatAddresses/' + i8,
                     schemaPath: '#/properties/spec/properties/snatAddresses/items/maxLength',
                     keyword: 'maxLength',
@@ -22063,14 +22751,14 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err69];
+                    vErrors = [err77];
                   } else {
-                    vErrors.push(err69);
+                    vErrors.push(err77);
                   }
                   errors++;
                 }
               } else {
-                const err70 = {
+                const err78 = {
                   instancePath: instancePath + '/spec/snatAddresses/' + i8,
                   schemaPath: '#/properties/spec/properties/snatAddresses/items/type',
                   keyword: 'type',
@@ -22078,15 +22766,15 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err70];
+                  vErrors = [err78];
                 } else {
-                  vErrors.push(err70);
+                  vErrors.push(err78);
                 }
                 errors++;
               }
             }
           } else {
-            const err71 = {
+            const err79 = {
               instancePath: instancePath + '/spec/snatAddresses',
               schemaPath: '#/properties/spec/properties/snatAddresses/type',
               keyword: 'type',
@@ -22094,15 +22782,15 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err71];
+              vErrors = [err79];
             } else {
-              vErrors.push(err71);
+              vErrors.push(err79);
             }
             errors++;
           }
         }
       } else {
-        const err72 = {
+        const err80 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -22110,17 +22798,17 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err72];
+          vErrors = [err80];
         } else {
-          vErrors.push(err72);
+          vErrors.push(err80);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data30 = data.status;
-      if (!(data30 && typeof data30 == 'object' && !Array.isArray(data30))) {
-        const err73 = {
+      const data33 = data.status;
+      if (!(data33 && typeof data33 == 'object' && !Array.isArray(data33))) {
+        const err81 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -22128,15 +22816,15 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err73];
+          vErrors = [err81];
         } else {
-          vErrors.push(err73);
+          vErrors.push(err81);
         }
         errors++;
       }
     }
   } else {
-    const err74 = {
+    const err82 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -22144,9 +22832,9 @@ function validate18(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err74];
+      vErrors = [err82];
     } else {
-      vErrors.push(err74);
+      vErrors.push(err82);
     }
     errors++;
   }
@@ -36228,6 +36916,41 @@ const schema32 = {
               required: [],
               additionalProperties: false,
             },
+            nodeMirror: {
+              type: 'object',
+              properties: {
+                nodeSelector: {
+                  type: 'object',
+                  properties: {
+                    matchLabels: {
+                      type: 'object',
+                      maxProperties: 32,
+                      additionalProperties: { type: 'string', maxLength: 63 },
+                    },
+                    matchExpressions: {
+                      type: 'array',
+                      maxItems: 16,
+                      items: {
+                        type: 'object',
+                        properties: {
+                          key: { type: 'string', maxLength: 317 },
+                          operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                          values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                        },
+                        required: ['key', 'operator'],
+                        additionalProperties: false,
+                      },
+                    },
+                  },
+                  required: [],
+                  additionalProperties: false,
+                },
+                interface: { type: 'string', maxLength: 32 },
+                direction: { type: 'string', enum: ['Ingress', 'Egress', 'Both'] },
+              },
+              required: ['nodeSelector', 'interface', 'direction'],
+              additionalProperties: false,
+            },
             sessionsPerNamespace: { type: 'integer', minimum: 0, maximum: 1000 },
           },
           required: ['nodeInterfaces'],
@@ -38549,6 +39272,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'nodeInterfaces' ||
                   key8 === 'collectors' ||
                   key8 === 'namespaceSelector' ||
+                  key8 === 'nodeMirror' ||
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
@@ -39088,31 +39812,31 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data50.sessionsPerNamespace !== undefined) {
-              const data63 = data50.sessionsPerNamespace;
-              if (!(typeof data63 == 'number' && !(data63 % 1) && !isNaN(data63) && isFinite(data63))) {
-                const err164 = {
-                  instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err164];
-                } else {
-                  vErrors.push(err164);
+            if (data50.nodeMirror !== undefined) {
+              const data63 = data50.nodeMirror;
+              if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                if (data63.nodeSelector === undefined) {
+                  const err164 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'nodeSelector' },
+                    message: "must have required property '" + 'nodeSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err164];
+                  } else {
+                    vErrors.push(err164);
+                  }
+                  errors++;
                 }
-                errors++;
-              }
-              if (typeof data63 == 'number' && isFinite(data63)) {
-                if (data63 > 1000 || isNaN(data63)) {
+                if (data63.interface === undefined) {
                   const err165 = {
-                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 1000 },
-                    message: 'must be <= 1000',
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'interface' },
+                    message: "must have required property '" + 'interface' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err165];
@@ -39121,13 +39845,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data63 < 0 || isNaN(data63)) {
+                if (data63.direction === undefined) {
                   const err166 = {
-                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 0 },
-                    message: 'must be >= 0',
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'direction' },
+                    message: "must have required property '" + 'direction' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err166];
@@ -39136,10 +39860,581 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+                for (const key12 in data63) {
+                  if (!(key12 === 'nodeSelector' || key12 === 'interface' || key12 === 'direction')) {
+                    const err167 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                      schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key12 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err167];
+                    } else {
+                      vErrors.push(err167);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.nodeSelector !== undefined) {
+                  const data64 = data63.nodeSelector;
+                  if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
+                    for (const key13 in data64) {
+                      if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
+                        const err168 = {
+                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key13 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err168];
+                        } else {
+                          vErrors.push(err168);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data64.matchLabels !== undefined) {
+                      const data65 = data64.matchLabels;
+                      if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
+                        if (Object.keys(data65).length > 32) {
+                          const err169 = {
+                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err169];
+                          } else {
+                            vErrors.push(err169);
+                          }
+                          errors++;
+                        }
+                        for (const key14 in data65) {
+                          const data66 = data65[key14];
+                          if (typeof data66 === 'string') {
+                            if (data66.length > 63) {
+                              const err170 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
+                                  key14.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err170];
+                              } else {
+                                vErrors.push(err170);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err171 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
+                                key14.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err171];
+                            } else {
+                              vErrors.push(err171);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err172 = {
+                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err172];
+                        } else {
+                          vErrors.push(err172);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data64.matchExpressions !== undefined) {
+                      const data67 = data64.matchExpressions;
+                      if (Array.isArray(data67)) {
+                        if (data67.length > 16) {
+                          const err173 = {
+                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err173];
+                          } else {
+                            vErrors.push(err173);
+                          }
+                          errors++;
+                        }
+                        const len10 = data67.length;
+                        for (let i11 = 0; i11 < len10; i11++) {
+                          const data68 = data67[i11];
+                          if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
+                            if (data68.key === undefined) {
+                              const err174 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err174];
+                              } else {
+                                vErrors.push(err174);
+                              }
+                              errors++;
+                            }
+                            if (data68.operator === undefined) {
+                              const err175 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err175];
+                              } else {
+                                vErrors.push(err175);
+                              }
+                              errors++;
+                            }
+                            for (const key15 in data68) {
+                              if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
+                                const err176 = {
+                                  instancePath:
+                                    instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key15 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err176];
+                                } else {
+                                  vErrors.push(err176);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data68.key !== undefined) {
+                              const data69 = data68.key;
+                              if (typeof data69 === 'string') {
+                                if (data69.length > 317) {
+                                  const err177 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                      i11 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err177];
+                                  } else {
+                                    vErrors.push(err177);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err178 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    i11 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err178];
+                                } else {
+                                  vErrors.push(err178);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data68.operator !== undefined) {
+                              const data70 = data68.operator;
+                              if (typeof data70 !== 'string') {
+                                const err179 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    i11 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err179];
+                                } else {
+                                  vErrors.push(err179);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data70 === 'In' ||
+                                  data70 === 'NotIn' ||
+                                  data70 === 'Exists' ||
+                                  data70 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err180 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    i11 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema32.properties.spec.properties.mirroring.properties.nodeMirror.properties
+                                        .nodeSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err180];
+                                } else {
+                                  vErrors.push(err180);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data68.values !== undefined) {
+                              const data71 = data68.values;
+                              if (Array.isArray(data71)) {
+                                if (data71.length > 32) {
+                                  const err181 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                      i11 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err181];
+                                  } else {
+                                    vErrors.push(err181);
+                                  }
+                                  errors++;
+                                }
+                                const len11 = data71.length;
+                                for (let i12 = 0; i12 < len11; i12++) {
+                                  const data72 = data71[i12];
+                                  if (typeof data72 === 'string') {
+                                    if (data72.length > 63) {
+                                      const err182 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                          i11 +
+                                          '/values/' +
+                                          i12,
+                                        schemaPath:
+                                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err182];
+                                      } else {
+                                        vErrors.push(err182);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err183 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                        i11 +
+                                        '/values/' +
+                                        i12,
+                                      schemaPath:
+                                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err183];
+                                    } else {
+                                      vErrors.push(err183);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err184 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
+                                    i11 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err184];
+                                } else {
+                                  vErrors.push(err184);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err185 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err185];
+                            } else {
+                              vErrors.push(err185);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err186 = {
+                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err186];
+                        } else {
+                          vErrors.push(err186);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err187 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err187];
+                    } else {
+                      vErrors.push(err187);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.interface !== undefined) {
+                  const data73 = data63.interface;
+                  if (typeof data73 === 'string') {
+                    if (data73.length > 32) {
+                      const err188 = {
+                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err188];
+                      } else {
+                        vErrors.push(err188);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err189 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err189];
+                    } else {
+                      vErrors.push(err189);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.direction !== undefined) {
+                  const data74 = data63.direction;
+                  if (typeof data74 !== 'string') {
+                    const err190 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err190];
+                    } else {
+                      vErrors.push(err190);
+                    }
+                    errors++;
+                  }
+                  if (!(data74 === 'Ingress' || data74 === 'Egress' || data74 === 'Both')) {
+                    const err191 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues:
+                          schema32.properties.spec.properties.mirroring.properties.nodeMirror.properties.direction.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err191];
+                    } else {
+                      vErrors.push(err191);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err192 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err192];
+                } else {
+                  vErrors.push(err192);
+                }
+                errors++;
+              }
+            }
+            if (data50.sessionsPerNamespace !== undefined) {
+              const data75 = data50.sessionsPerNamespace;
+              if (!(typeof data75 == 'number' && !(data75 % 1) && !isNaN(data75) && isFinite(data75))) {
+                const err193 = {
+                  instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err193];
+                } else {
+                  vErrors.push(err193);
+                }
+                errors++;
+              }
+              if (typeof data75 == 'number' && isFinite(data75)) {
+                if (data75 > 1000 || isNaN(data75)) {
+                  const err194 = {
+                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000 },
+                    message: 'must be <= 1000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err194];
+                  } else {
+                    vErrors.push(err194);
+                  }
+                  errors++;
+                }
+                if (data75 < 0 || isNaN(data75)) {
+                  const err195 = {
+                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err195];
+                  } else {
+                    vErrors.push(err195);
+                  }
+                  errors++;
+                }
               }
             }
           } else {
-            const err167 = {
+            const err196 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -39147,38 +40442,38 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err167];
+              vErrors = [err196];
             } else {
-              vErrors.push(err167);
+              vErrors.push(err196);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data64 = data3.database;
-          if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
-            for (const key12 in data64) {
-              if (!(key12 === 'northbound' || key12 === 'southbound' || key12 === 'tlsSecret')) {
-                const err168 = {
+          const data76 = data3.database;
+          if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
+            for (const key16 in data76) {
+              if (!(key16 === 'northbound' || key16 === 'southbound' || key16 === 'tlsSecret')) {
+                const err197 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key12 },
+                  params: { additionalProperty: key16 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err168];
+                  vErrors = [err197];
                 } else {
-                  vErrors.push(err168);
+                  vErrors.push(err197);
                 }
                 errors++;
               }
             }
-            if (data64.northbound !== undefined) {
-              const data65 = data64.northbound;
-              if (Array.isArray(data65)) {
-                if (data65.length > 5) {
-                  const err169 = {
+            if (data76.northbound !== undefined) {
+              const data77 = data76.northbound;
+              if (Array.isArray(data77)) {
+                if (data77.length > 5) {
+                  const err198 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -39186,14 +40481,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err169];
+                    vErrors = [err198];
                   } else {
-                    vErrors.push(err169);
+                    vErrors.push(err198);
                   }
                   errors++;
                 }
-                if (data65.length < 1) {
-                  const err170 = {
+                if (data77.length < 1) {
+                  const err199 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -39201,49 +40496,49 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err170];
+                    vErrors = [err199];
                   } else {
-                    vErrors.push(err170);
+                    vErrors.push(err199);
                   }
                   errors++;
                 }
-                const len10 = data65.length;
-                for (let i11 = 0; i11 < len10; i11++) {
-                  const data66 = data65[i11];
-                  if (typeof data66 === 'string') {
-                    if (data66.length > 253) {
-                      const err171 = {
-                        instancePath: instancePath + '/spec/database/northbound/' + i11,
+                const len12 = data77.length;
+                for (let i13 = 0; i13 < len12; i13++) {
+                  const data78 = data77[i13];
+                  if (typeof data78 === 'string') {
+                    if (data78.length > 253) {
+                      const err200 = {
+                        instancePath: instancePath + '/spec/database/northbound/' + i13,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err171];
+                        vErrors = [err200];
                       } else {
-                        vErrors.push(err171);
+                        vErrors.push(err200);
                       }
                       errors++;
                     }
                   } else {
-                    const err172 = {
-                      instancePath: instancePath + '/spec/database/northbound/' + i11,
+                    const err201 = {
+                      instancePath: instancePath + '/spec/database/northbound/' + i13,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err172];
+                      vErrors = [err201];
                     } else {
-                      vErrors.push(err172);
+                      vErrors.push(err201);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err173 = {
+                const err202 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -39251,18 +40546,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err173];
+                  vErrors = [err202];
                 } else {
-                  vErrors.push(err173);
+                  vErrors.push(err202);
                 }
                 errors++;
               }
             }
-            if (data64.southbound !== undefined) {
-              const data67 = data64.southbound;
-              if (Array.isArray(data67)) {
-                if (data67.length > 5) {
-                  const err174 = {
+            if (data76.southbound !== undefined) {
+              const data79 = data76.southbound;
+              if (Array.isArray(data79)) {
+                if (data79.length > 5) {
+                  const err203 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -39270,14 +40565,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err174];
+                    vErrors = [err203];
                   } else {
-                    vErrors.push(err174);
+                    vErrors.push(err203);
                   }
                   errors++;
                 }
-                if (data67.length < 1) {
-                  const err175 = {
+                if (data79.length < 1) {
+                  const err204 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -39285,49 +40580,49 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err175];
+                    vErrors = [err204];
                   } else {
-                    vErrors.push(err175);
+                    vErrors.push(err204);
                   }
                   errors++;
                 }
-                const len11 = data67.length;
-                for (let i12 = 0; i12 < len11; i12++) {
-                  const data68 = data67[i12];
-                  if (typeof data68 === 'string') {
-                    if (data68.length > 253) {
-                      const err176 = {
-                        instancePath: instancePath + '/spec/database/southbound/' + i12,
+                const len13 = data79.length;
+                for (let i14 = 0; i14 < len13; i14++) {
+                  const data80 = data79[i14];
+                  if (typeof data80 === 'string') {
+                    if (data80.length > 253) {
+                      const err205 = {
+                        instancePath: instancePath + '/spec/database/southbound/' + i14,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err176];
+                        vErrors = [err205];
                       } else {
-                        vErrors.push(err176);
+                        vErrors.push(err205);
                       }
                       errors++;
                     }
                   } else {
-                    const err177 = {
-                      instancePath: instancePath + '/spec/database/southbound/' + i12,
+                    const err206 = {
+                      instancePath: instancePath + '/spec/database/southbound/' + i14,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err177];
+                      vErrors = [err206];
                     } else {
-                      vErrors.push(err177);
+                      vErrors.push(err206);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err178 = {
+                const err207 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
@@ -39335,18 +40630,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err178];
+                  vErrors = [err207];
                 } else {
-                  vErrors.push(err178);
+                  vErrors.push(err207);
                 }
                 errors++;
               }
             }
-            if (data64.tlsSecret !== undefined) {
-              const data69 = data64.tlsSecret;
-              if (typeof data69 === 'string') {
-                if (data69.length > 253) {
-                  const err179 = {
+            if (data76.tlsSecret !== undefined) {
+              const data81 = data76.tlsSecret;
+              if (typeof data81 === 'string') {
+                if (data81.length > 253) {
+                  const err208 = {
                     instancePath: instancePath + '/spec/database/tlsSecret',
                     schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
                     keyword: 'maxLength',
@@ -39354,14 +40649,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 253 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err179];
+                    vErrors = [err208];
                   } else {
-                    vErrors.push(err179);
+                    vErrors.push(err208);
                   }
                   errors++;
                 }
               } else {
-                const err180 = {
+                const err209 = {
                   instancePath: instancePath + '/spec/database/tlsSecret',
                   schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
                   keyword: 'type',
@@ -39369,15 +40664,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err180];
+                  vErrors = [err209];
                 } else {
-                  vErrors.push(err180);
+                  vErrors.push(err209);
                 }
                 errors++;
               }
             }
           } else {
-            const err181 = {
+            const err210 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -39385,15 +40680,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err181];
+              vErrors = [err210];
             } else {
-              vErrors.push(err181);
+              vErrors.push(err210);
             }
             errors++;
           }
         }
       } else {
-        const err182 = {
+        const err211 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -39401,17 +40696,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err182];
+          vErrors = [err211];
         } else {
-          vErrors.push(err182);
+          vErrors.push(err211);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data70 = data.status;
-      if (!(data70 && typeof data70 == 'object' && !Array.isArray(data70))) {
-        const err183 = {
+      const data82 = data.status;
+      if (!(data82 && typeof data82 == 'object' && !Array.isArray(data82))) {
+        const err212 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -39419,15 +40714,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err183];
+          vErrors = [err212];
         } else {
-          vErrors.push(err183);
+          vErrors.push(err212);
         }
         errors++;
       }
     }
   } else {
-    const err184 = {
+    const err213 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -39435,9 +40730,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err184];
+      vErrors = [err213];
     } else {
-      vErrors.push(err184);
+      vErrors.push(err213);
     }
     errors++;
   }

@@ -24,6 +24,10 @@ export const egressView: FeatureView<
         ...idsOf('Gateway', spec?.egress.gateways),
       ];
     },
+    Egress(world, key) {
+      const service = world.get('Egress', key)?.spec.snatService;
+      return idsOf('Service', [service && keyOf(service)]);
+    },
     Gateway(world, key) {
       const spec = world.get('Gateway', key)?.spec;
       return [...idsOf('Vpc', [spec?.vpc]), ...idsOf('Subnet', [spec?.external.subnet || undefined])];

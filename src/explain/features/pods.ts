@@ -3,8 +3,10 @@
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
 import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { familyName } from '../../net/address.ts';
 import { hybridWays } from '../../preview/hybrid.ts';
 import { type PodNetwork, podNetwork } from '../../preview/pod-network.ts';
+import { reachedText } from '../../preview/reached-ranges.ts';
 import { claimOfPods } from '../../topology/addressing/claimed-namespaces.ts';
 import { candidates, whyUnserved } from '../../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
@@ -101,6 +103,11 @@ function networkLines(network: PodNetwork | undefined, nextSubnet: string | unde
       `${addresses.join(', ')} of Subnet ${subnet}${pool === undefined ? '' : ` (pool ${pool})`}, Vpc ${vpc}`,
     ],
     ['warning', nextSubnet && `Subnet ${nextSubnet} of another Vpc selects this pod now. Recreate the pod to move it.`],
+    [
+      'warning',
+      network.missingFamily &&
+        `This pod started before Subnet ${subnet} had an ${familyName(network.missingFamily)} range. Recreate the pod to give it both families.`,
+    ],
     ...interfaces
       .filter((each) => each.addresses.length > 0)
       .map((each) => [each.name, `${each.addresses.join(', ')} of Subnet ${each.subnet}`] as const),
@@ -108,11 +115,21 @@ function networkLines(network: PodNetwork | undefined, nextSubnet: string | unde
     ['incoming', policiesOf(network, 'ingress')],
     ['outgoing', policiesOf(network, 'egress')],
     ['names', withoutNames === undefined ? undefined : `not resolved: ${withoutNames}.`],
-    ['reaches', list(reaches, 'nothing')],
+    [
+      'reaches',
+      list(
+        reaches.map((range) => reachedText(network, range)),
+        'nothing',
+      ),
+    ],
     ['hybrid', network.hybrid && hybridWays[network.hybrid.way]],
     ['leaves by', egress === 'Distributed' ? 'its node' : egress === 'None' ? 'nothing: it stays in its Vpc' : egress],
     ['limits', list(limits, 'no QoSPolicy applies')],
     ['mirrors', mirrors.length === 0 ? undefined : `MirrorSession ${mirrors.join(', ')}`],
+    [
+      'mirrors',
+      network.nodeMirror && `${network.nodeMirror} of its node, by mirroring.nodeMirror of the NetworkConfig`,
+    ],
   ];
   return lines.flatMap(([name, text]) => (text === undefined ? [] : [`  ${name.padEnd(9)}  ${text}`]));
 }

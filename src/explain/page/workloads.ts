@@ -6,7 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
 import { formatAddress } from '../../net/address.ts';
-import { addressesOf, missingFamilies } from '../../topology/addressing/ip.ts';
+import { addressesOf, missingFamilies, predatesSecondFamily } from '../../topology/addressing/ip.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { type EgressPath, egressOfInterface } from '../../topology/egress/egress-paths.ts';
 import type { Cluster } from '../feature-view.ts';
@@ -49,6 +49,6 @@ function podEntry(
     return address ? formatAddress(address) : '';
   };
   const base = [pod.meta.name, pod.node, text('ipv4'), text('ipv6')] as const;
-  if (network && missingFamilies(ip, network).length === 0) return base;
+  if (network && (missingFamilies(ip, network).length === 0 || predatesSecondFamily(ip, network))) return base;
   return [...base, problemIn(object).problem?.reason ?? 'Pending'];
 }

@@ -1,12 +1,15 @@
 /** Why a packet goes no further: the object that drops it, and which part of it. */
 
+import { parseAddress } from '../../net/address.ts';
 import { isInRanges, overlaps } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
+import { portText } from '../../preview/words.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
 import { policyRouteAt, routerPriority } from '../../topology/egress/priorities.ts';
 import { remotePeeringsOf } from '../../topology/peerings/peerings.ts';
 import { isolatedBy } from '../../topology/policies/pod-set-members.ts';
+import { openPortsOf } from '../../topology/policies/subnet-isolation.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { addressesOfService, serviceRoutes } from '../../topology/services/services.ts';
 import { pathOf } from './egress.ts';
@@ -44,11 +47,7 @@ function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline, st
     const text = `Dropped by ${names.of(kind, key)}: its ${direction} rule ${Number(index) + 1} denies ${traffic} from ${sender} to ${names.end(packet.to)}.`;
     return plain(text, [[kind, key]]);
   }
-  if (priority === aclPlaces.isolation.priority)
-    return plain(
-      `Dropped by ${names.of('Subnet', key)}: it is Private, and its spec.isolation.allowFrom does not list ${packet.from.kind === 'Outside' ? 'a cidr with' : 'the Subnet of'} ${sender}.`,
-      [['Subnet', key]],
-    );
+  if (priority === aclPlaces.isolation.priority) return byPrivateSubnet(story, key);
   // Source ranges count before load balancing. After it, an ACL drops what no load balancer took.
   const isBeforeBalancing = pipeline.side === 'ingress' && !stage.includes('_after_lb');
   if (isBeforeBalancing && packet.to.kind === 'Service' && labels.size === 0 && isServed(story))
@@ -56,6 +55,17 @@ function byAcl(story: Story, { owner, priority, labels }: AclRow, { pipeline, st
       ['Service', packet.to.key ?? ''],
     ]);
   return unserved(story);
+}
+
+function byPrivateSubnet({ world, names, packet }: Story, subnet: string): Ending {
+  const sender = names.end(packet.from);
+  const open = openPortsOf(world, subnet, parseAddress(packet.from.address)!);
+  const cause =
+    open === 'all' || open.length === 0
+      ? `does not list ${packet.from.kind === 'Outside' ? 'a cidr with' : 'the Subnet of'} ${sender}`
+      : `admits ${sender} only on ${open.map(portText).join(', ')} of its pods`;
+  const text = `Dropped by ${names.of('Subnet', subnet)}: it is Private, and its spec.isolation.allowFrom ${cause}.`;
+  return plain(text, [['Subnet', subnet]]);
 }
 
 /** What no rule of the policies that isolate the pod allows. */
@@ -165,10 +175,10 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
       return plain(`Dropped by ${router}: its policy route with priority ${route} says so.`, [owner]);
     if (priority === routerPriority.unserved)
       return plain(`Dropped by ${router}: no Service answers at ${receiver}.`, [owner]);
-    const { by } = pathOf({ world, packet }) ?? {};
+    const { by, service } = pathOf({ world, packet }) ?? {};
     if (by?.kind === 'Egress' && priority >= routerPriority.egressRest && priority < routerPriority.floating)
       return plain(
-        `Dropped by ${names.of(by.kind, by.name)}: it selects ${names.end(packet.from)}, and has no Gateway that is ready and has an address of the same family as ${receiver}.`,
+        `Dropped by ${names.of(by.kind, by.name)}: it selects ${names.end(packet.from)}, and has no Gateway that is ready and ${service === undefined ? 'has an address' : `serves ${names.of('Service', service)} at an address`} of the same family as ${receiver}.`,
         [[by.kind, by.name]],
       );
     return plain(

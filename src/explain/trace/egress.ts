@@ -25,7 +25,7 @@ export function withSource(story: Story, gateway: string, ending: Ending): Endin
   // A route of the Vpc may lead to another Gateway.
   if (!path || !sources) return ending;
   const source = sources.find((each) => familyOf(each) === familyOf(packet.from.address)) ?? packet.from.address;
-  const seen = `${ending.text} The outside sees ${source}`;
+  const seen = `${ending.text} The outside sees ${source}${path.service === undefined ? '' : ` of ${names.of('Service', path.service)}`}`;
   const { kind, name } = path.by;
   if (kind === 'Subnet') return { ...ending, text: `${seen}.` };
   return { ...ending, text: `${seen}, because of ${names.of(kind, name)}.`, by: [...ending.by, [kind, name]] };

@@ -1,12 +1,10 @@
 /** What would stop an observed connection in one world: policies, a private Subnet, a missing route, Service or receiver. */
 
-import { allowedSources } from '../../kinds/subnet/isolation.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../../model/indexes.ts';
 import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
 import { type Address, familyOf, formatAddress } from '../../net/address.ts';
-import { contains } from '../../net/cidr.ts';
 import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
@@ -15,6 +13,7 @@ import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { egressOfInterface } from '../../topology/egress/egress-paths.ts';
 import { reachesPeer } from '../../topology/peerings/peerings.ts';
+import { closedPorts, openPortsOf } from '../../topology/policies/subnet-isolation.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type Backend, serviceRoutes } from '../../topology/services/services.ts';
@@ -145,10 +144,10 @@ export class Obstacles {
     }
     if (from.vpc !== to.vpc && !reachesPeer(world, from.vpc, to.vpc, formatAddress(to.address)))
       return [{ at: 'route', cause: `no VpcPeering leads from Vpc ${from.vpc} to Subnet ${to.subnet}` }];
-    const subnet = world.get('Subnet', to.subnet)!;
-    if (subnet.spec.isolation.mode === 'Open') return [];
-    const sources = allowedSources(world, subnet, world.derive(subnetNetwork, to.subnet)!, from.address.family);
-    return sources.some((range) => contains(range, from.address))
+    const open = openPortsOf(world, to.subnet, from.address);
+    const { protocol, port = 0 } = flow;
+    const hasPorts = protocol === 'TCP' || protocol === 'UDP' || protocol === 'SCTP';
+    return open === 'all' || (hasPorts && closedPorts({ protocol, port }, open).length === 0)
       ? []
       : [{ at: 'subnet', cause: `Subnet ${to.subnet} is private` }];
   }

@@ -92,5 +92,5 @@ function lackingFamily(world: World<Inputs>, { spec }: Inputs['Egress'], { vpc =
   );
   if (lacking === undefined) return '';
   const name = familyName(lacking);
-  return `The Gateways have no ${name} address: ${name} traffic of the selected pods is dropped.`;
+  return `${spec.snatService ? 'The Service (snatService) has' : 'The Gateways have'} no ${name} address: ${name} traffic of the selected pods is dropped.`;
 }

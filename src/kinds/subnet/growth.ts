@@ -16,14 +16,15 @@ import { clusterServices } from '../../topology/services/cluster-services.ts';
 
 /** A range in force, and the one that is to replace it. */
 interface Step {
-  readonly from: Cidr;
+  /** Absent if the Subnet gains this family. */
+  readonly from: Cidr | undefined;
   readonly range: Cidr;
   readonly text: string;
 }
 
 /**
  * Why an accepted Subnet can't have these wider ranges.
- * @param cidrs one for each range that it has, in the same order
+ * @param cidrs one for each range that it has, in the same order, and perhaps one of the other family
  */
 export function growthFinding(
   world: World<Inputs>,
@@ -32,7 +33,7 @@ export function growthFinding(
 ): Finding | undefined {
   const present = subnet.spec.cidrs;
   const steps = cidrs.flatMap((text, index): Step[] =>
-    text === present[index] ? [] : [{ from: parseCidr(present[index]!)!, range: parseCidr(text)!, text }],
+    text === present[index] ? [] : [{ from: parseCidr(present[index] ?? ''), range: parseCidr(text)!, text }],
   );
   const message =
     neighbourFinding(world, subnet, steps)?.message ??
@@ -63,12 +64,12 @@ function peerInTheWay(world: World<Inputs>, subnet: Inputs['Subnet'], { from, ra
   for (const { vpc: peer, peering } of vpc === undefined ? [] : world.derive(peersOf, vpc)) {
     const sides = world.derive(peersOf, peer);
     const reached = sides.find((side) => side.peering === peering)?.reached ?? [];
-    if (!reached.some((each) => overlaps(each, from))) continue;
+    if (from && !reached.some((each) => overlaps(each, from))) continue;
     const { spec } = world.get('VpcPeering', peering)!;
     const field = spec.vpc === vpc ? 'cidrs' : 'peerCidrs';
     const offers = (spec[field] ?? [text])
       .flatMap((each) => parseCidr(each) ?? [])
-      .filter((each) => overlaps(each, range) && (each.prefix < from.prefix || !overlaps(each, from)))
+      .filter((each) => overlaps(each, range) && (!from || each.prefix < from.prefix || !overlaps(each, from)))
       .map((each) => (each.prefix > range.prefix ? each : range));
     const known = [
       ...world.derive(ownRanges, peer).map((each) => each.range),
@@ -78,7 +79,7 @@ function peerInTheWay(world: World<Inputs>, subnet: Inputs['Subnet'], { from, ra
     for (const offer of offers) {
       const other = known.find((each) => overlaps(each, offer));
       if (other || obstacle(world, peer, { range: offer, ...whose }))
-        return `${text} overlaps ${other ? formatCidr(other) : 'a network'} that Vpc ${peer} has or reaches, and VpcPeering ${peering} connects it to this Subnet. Choose another range, or list ${formatCidr(from)} in spec.${field} of the VpcPeering instead of the wider range.`;
+        return `${text} overlaps ${other ? formatCidr(other) : 'a network'} that Vpc ${peer} has or reaches, and VpcPeering ${peering} connects it to this Subnet. Choose another range, or list ${from ? formatCidr(from) : subnet.spec.cidrs[0]} in spec.${field} of the VpcPeering instead of the ${from ? 'wider' : 'new'} range.`;
     }
   }
   return undefined;

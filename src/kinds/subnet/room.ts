@@ -24,7 +24,13 @@ export function rangesOf(
   // Its rows are held, so the router would not know the new addresses.
   if (referenceFinding(world, subnet)) return { status: present };
   const outgrown = spec.cidrs.filter((text) => !growth.cidrs.includes(text));
-  return { status: { ...present, cidrs: growth.cidrs, earlierCidrs: [...earlierCidrs, ...outgrown] } };
+  return {
+    status: {
+      ...present,
+      cidrs: growth.cidrs,
+      ...(outgrown.length > 0 && { earlierCidrs: [...earlierCidrs, ...outgrown] }),
+    },
+  };
 }
 
 const isFull = ({ ipv4, ipv6 }: UsageFacts): boolean => [ipv4, ipv6].some((family) => family?.available === '0');

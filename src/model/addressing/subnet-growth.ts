@@ -1,11 +1,12 @@
-/** The ranges that a Subnet has, which are narrower than those of its spec until the controller has let them grow. */
+/** The ranges that a Subnet has, which are narrower or fewer than those of its spec until the controller has let them grow. */
 import type { SubnetSpec, SubnetStatus } from '../../api/index.ts';
 import { isWithin } from '../../net/cidr.ts';
+import { isIPv6Text } from '../../net/text.ts';
 import { equal } from '../../store/equal.ts';
 
 /** What the facts of a Subnet say about its growth. */
 export interface GrowthFacts {
-  /** Wider ranges that its spec asks for, and whether its status says that they must wait. */
+  /** Wider ranges or a second family that its spec asks for, and whether its status says that they must wait. */
   readonly growth?: { readonly cidrs: readonly string[]; readonly refused: boolean };
   /** Ranges that it has outgrown. */
   readonly earlierCidrs?: readonly string[] | undefined;
@@ -21,10 +22,12 @@ export function withRangesInForce<Facts extends { readonly spec: SubnetSpec; rea
   if (!cidrs || !areWithin(cidrs, wanted)) return facts;
   const grows = !equal(cidrs, wanted);
   if (!grows && !earlierCidrs && !refusedCidrs) return facts;
+  // The first address of a wider range may be another one, and pods have the old one as their default route.
+  const known = [...((earlierCidrs && gateways) ?? []), ...(facts.spec.gateways ?? [])];
+  const inEffect = cidrs.flatMap((cidr) => known.find((address) => isIPv6Text(address) === isIPv6Text(cidr)) ?? []);
   return {
     ...facts,
-    // The first address of a wider range may be another one, and pods have the old one as their default route.
-    spec: { ...facts.spec, cidrs, ...(gateways && earlierCidrs ? { gateways } : {}) },
+    spec: { ...facts.spec, cidrs, ...(known.length > 0 ? { gateways: inEffect } : {}) },
     // Only the wider ranges are not accepted.
     accepted: facts.accepted || refusedCidrs !== undefined,
     earlierCidrs,
@@ -33,4 +36,4 @@ export function withRangesInForce<Facts extends { readonly spec: SubnetSpec; rea
 }
 
 const areWithin = (inner: readonly string[], outer: readonly string[]): boolean =>
-  inner.length === outer.length && inner.every((text, index) => isWithin(text, outer[index]!));
+  inner.length <= outer.length && inner.every((text, index) => isWithin(text, outer[index]!));

@@ -6,7 +6,7 @@
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { subnetsOfVpc } from '../../model/indexes.ts';
+import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr } from '../../net/cidr.ts';
@@ -37,6 +37,18 @@ export function routesOfSandbox(
 ): readonly PodRoute[] | undefined {
   const ip = world.get('IP', ipOfSandbox(sandbox));
   if (!ip) return undefined;
+  // A pod that is older than the second family of its Subnet can't reach a next hop of that family.
+  const families = claimedAddresses(ip).map(familyOf);
+  return routesOfInterface(world, ip, sandbox)?.filter(
+    ({ gateway }) => gateway === undefined || families.includes(familyOf(gateway)),
+  );
+}
+
+function routesOfInterface(
+  world: World<Inputs>,
+  ip: IPFacts,
+  sandbox: Partial<SandboxFacts>,
+): readonly PodRoute[] | undefined {
   const others = additionalIPs(world, ip);
   const routed = others.flatMap(({ attachment }) => attachment?.routes ?? []).map(({ destination }) => destination);
   const subnet = world.get('Subnet', ip.spec.subnet);

@@ -2,7 +2,7 @@
 import type { Gateway } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { IPFacts } from '../../model/facts.ts';
-import { ipsByGateway, subnetsOfVpc } from '../../model/indexes.ts';
+import { egressesOfGateway, ipsByGateway, subnetsOfVpc } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { nodeGatewayAddresses } from '../../net/link-addresses.ts';
@@ -47,7 +47,8 @@ export const nodeTranslations: Derivation<AgentInputs, NodeTranslations | undefi
     return {
       gateways: carried.map(({ name, vpc, addresses }) => {
         const link = world.get('Vpc', vpc)?.nodeGateways?.find((each) => each.name === name)?.link;
-        return { name, vpc, addresses: link === undefined ? addresses : nodeGatewayAddresses(link) };
+        const own = link === undefined ? addresses : nodeGatewayAddresses(link);
+        return { name, vpc, addresses: [...new Set([...own, ...serviceAddressesOfEgresses(world, name)])] };
       }),
       subnets: new Map(
         carried.flatMap(({ vpc }) =>
@@ -68,6 +69,13 @@ export const nodeTranslations: Derivation<AgentInputs, NodeTranslations | undefi
     };
   },
 };
+
+/** The addresses of Services with which pods leave through a Gateway. */
+const serviceAddressesOfEgresses = (world: World<AgentInputs>, gateway: string): readonly string[] =>
+  world.list(egressesOfGateway, gateway).flatMap((name) => {
+    const egress = world.get('Egress', name);
+    return egress?.spec.snatService ? egress.shownAddresses : [];
+  });
 
 /** The IPs for which a Gateway answers: floating ones, and those of Services. */
 const answeredBy = (world: World<AgentInputs>, { name }: GatewayPlace): readonly IPFacts[] =>

@@ -3,20 +3,36 @@ import { createHash } from 'node:crypto';
 import type { Uuid } from '../../ovsdb/index.ts';
 import { nothing, type Owner, type Row, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
+import { nodeMirrorOwner } from '../../topology/mirrors/node-mirror.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { portId, portRows, type VswitchPort } from '../port.ts';
 import { type Columns, row } from '../rows.ts';
-import { type MirrorPort, mirrorMtu, type NodeMirror, nodeMirror, requestedMirrorPort } from './mirrors.ts';
+import {
+  type MirrorPort,
+  mirrorMtu,
+  type NodeMirror,
+  nodeMirror,
+  requestedMirrorPort,
+  wholeNodeMirror,
+} from './mirrors.ts';
 
 /** The rows of one session on this node. */
 export function translateMirrorSession(world: World<AgentInputs>, key: string): Translation {
-  const mirror = world.derive(nodeMirror, key);
+  return translateMirror(world, `MirrorSession/${key}`, world.derive(nodeMirror, key));
+}
+
+/** The rows of the mirror of all pods of this node. */
+export function translateWholeNodeMirror(world: World<AgentInputs>): Translation {
+  return translateMirror(world, nodeMirrorOwner, world.derive(wholeNodeMirror, ''));
+}
+
+function translateMirror(world: World<AgentInputs>, owner: Owner, mirror: NodeMirror | undefined): Translation {
   if (!mirror) return { resolved: true, output: nothing };
   const bridge = world.get('OpenVSwitch', local)?.bridge;
   if (bridge === undefined) return { resolved: false, output: nothing };
   return {
     resolved: true,
-    output: { rows: copyRows(world, `MirrorSession/${key}`, bridge, mirror), contributions: [] },
+    output: { rows: copyRows(world, owner, bridge, mirror), contributions: [] },
   };
 }
 

@@ -15,8 +15,9 @@ import { isIPv6Text } from '../../net/text.ts';
 import { relayUdpPort } from '../../net/tunnel.ts';
 import type { Owner } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { mirroringPermits, podPort } from '../../topology/mirrors/mirrors.ts';
-import type { AgentInputs } from '../facts.ts';
+import { isOfNodeMirror, mirroringPermits, podPort } from '../../topology/mirrors/mirrors.ts';
+import { mirrorOfNode, nodeMirrorOwner } from '../../topology/mirrors/node-mirror.ts';
+import { type AgentInputs, local } from '../facts.ts';
 import { isMigrationTarget } from '../pods/sandbox-ip.ts';
 
 /** Bytes: no pod sends larger packets, whatever the node's network carries. */
@@ -64,6 +65,7 @@ export const nodeMirror: Derivation<AgentInputs, NodeMirror | undefined> = {
     const session = world.get('MirrorSession', key);
     if (!session?.mechanism || mirroringPermits(world, session)) return undefined;
     const { sink, podSelector, direction } = session.spec;
+    if (isOfNodeMirror(world, sink.nodeInterface?.name)) return undefined;
     const { namespace } = session.meta;
     const name = mirrorName(session.meta.uid);
     const sandboxes = world.all('Sandbox').flatMap((sandbox) => {
@@ -94,6 +96,43 @@ export const nodeMirror: Derivation<AgentInputs, NodeMirror | undefined> = {
     return output && { ...base, output };
   },
 };
+
+/** The mirror of all pods of this node. Its interface exists without pods too, so that a program can keep listening there. */
+export const wholeNodeMirror: Derivation<AgentInputs, NodeMirror | undefined> = {
+  name: 'wholeNodeMirror',
+  compute(world) {
+    const node = world.get('Host', local)?.node;
+    const setting = node === undefined ? undefined : world.derive(mirrorOfNode, node);
+    if (!setting) return undefined;
+    return {
+      name: mirrorName(nodeMirrorOwner),
+      sources: world
+        .all('Sandbox')
+        .map((sandbox) => ({ sandbox, device: world.get('Sandbox', sandbox)!.hostInterface })),
+      direction: setting.direction,
+      output: internal(setting.interface),
+      input: undefined,
+      handTo: undefined,
+    };
+  },
+};
+
+/** A mirror of this node, with its key in the node's status and the owner of its rows. */
+interface ActiveMirror {
+  readonly session: string;
+  readonly owner: Owner;
+  readonly mirror: NodeMirror;
+}
+
+/** The mirror of the whole node, then those of the sessions. */
+function* activeMirrors(world: World<AgentInputs>): Iterable<ActiveMirror> {
+  const whole = world.derive(wholeNodeMirror, '');
+  if (whole) yield { session: nodeMirrorOwner, owner: nodeMirrorOwner, mirror: whole };
+  for (const session of world.all('MirrorSession')) {
+    const mirror = world.derive(nodeMirror, session);
+    if (mirror) yield { session, owner: `MirrorSession/${session}`, mirror };
+  }
+}
 
 /** A port that shows copies as an interface of the node. */
 export function internal(device: string): MirrorPort {
@@ -137,10 +176,9 @@ export interface MirrorDevice {
 export const mirrorDevices: Derivation<AgentInputs, readonly MirrorDevice[]> = {
   name: 'mirrorDevices',
   compute: (world) =>
-    world.all('MirrorSession').flatMap((key) => {
-      const mirror = world.derive(nodeMirror, key);
-      return mirror?.output.type === 'internal' ? [{ device: mirror.output.device, handTo: mirror.handTo }] : [];
-    }),
+    [...activeMirrors(world)].flatMap(({ mirror: { output, handTo } }) =>
+      output.type === 'internal' ? [{ device: output.device, handTo }] : [],
+    ),
 };
 
 /** The NodeNetwork's status has room for so many sessions. */
@@ -148,15 +186,10 @@ const STATES = 64;
 
 /** What `NodeNetwork.status.mirrors` says. */
 export function mirrorStates(world: World<AgentInputs>): readonly NodeNetworkMirror[] {
-  return world
-    .all('MirrorSession')
-    .flatMap((session): NodeNetworkMirror[] => {
-      const mirror = world.derive(nodeMirror, session);
-      if (!mirror) return [];
-      const { state, message } = copyState(world, `MirrorSession/${session}`, mirror);
-      return [{ session, state, ...(message === '' ? {} : { message: message.slice(0, 1024) }) }];
-    })
-    .slice(0, STATES);
+  return [...activeMirrors(world)].slice(0, STATES).map(({ session, owner, mirror }) => {
+    const { state, message } = copyState(world, owner, mirror);
+    return { session, state, ...(message === '' ? {} : { message: message.slice(0, 1024) }) };
+  });
 }
 
 /** Whether the packets of a mirror are copied. */
@@ -167,7 +200,7 @@ export function copyState(world: World<AgentInputs>, owner: Owner, mirror: NodeM
     const name = output.device;
     const message =
       programming.reason === 'NameTaken'
-        ? `Another program created the port ${name} in Open vSwitch. Remove it, or use another interface in the MirrorSession.`
+        ? `Another program created the port ${name} in Open vSwitch. Remove it, or use another interface in the ${owner === nodeMirrorOwner ? 'NetworkConfig' : 'MirrorSession'}.`
         : (programming.message ?? '');
     return { state: 'Failed', message };
   }

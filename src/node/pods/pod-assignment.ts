@@ -210,7 +210,11 @@ function outcomeOf(pod: PodRef, ip: IpFacts, uid: string | undefined, node: stri
   const subnet = view.subnet(spec.subnet);
   if (!subnet) return waiting(`Subnet ${spec.subnet} of IP ${name} does not exist`);
   const addresses: LinkAddress[] = [];
-  for (const cidr of subnet.spec.cidrs) {
+  const [only, second] = subnet.spec.cidrs;
+  // The IP can arrive before the second range of its Subnet.
+  const early = only !== undefined && second === undefined ? addressOf(ip, !isIPv6Cidr(only)) : undefined;
+  if (early !== undefined) return waiting(`Subnet ${spec.subnet} does not hold ${early} yet`);
+  for (const cidr of rangesFor(ip, subnet.spec.cidrs)) {
     const address = addressOf(ip, isIPv6Cidr(cidr));
     if (address === undefined) return waiting(`IP ${name} has no address of ${cidr} yet${because(ip)}`);
     // The IP can arrive before the wider range of its Subnet.
@@ -239,6 +243,14 @@ function outcomeOf(pod: PodRef, ip: IpFacts, uid: string | undefined, node: stri
     ...(routes.length > 0 ? { routes } : {}),
     ...(device ? { device } : {}),
   };
+}
+
+/** The ranges in which an IP must have an address: only the first if the IP is older than the second (see `predatesSecondFamily`). */
+function rangesFor(ip: IpFacts, cidrs: readonly string[]): readonly string[] {
+  const [first, second] = cidrs;
+  if (first === undefined || second === undefined || addressOf(ip, isIPv6Cidr(second)) !== undefined) return cidrs;
+  const isAllocated = ip.spec.target?.uid !== undefined || (ip.status?.ipv4 ?? ip.status?.ipv6) !== undefined;
+  return isAllocated ? [first] : cidrs;
 }
 
 function addressOf({ spec, status }: IpFacts, v6: boolean): string | undefined {

@@ -2,9 +2,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import type { PolicyPeer, PolicyPort, PolicyRule } from '../../model/kubernetes/kubernetes.ts';
+import type { PolicyPeer, PolicyRule } from '../../model/kubernetes/kubernetes.ts';
 import type { World } from '../../store/store.ts';
 import type { PodNetwork } from '../pod-network.ts';
+import { portText } from '../words.ts';
 import type { Effect } from './feature.ts';
 
 type Direction = 'ingress' | 'egress';
@@ -80,9 +81,6 @@ function beyond({ peers, ports }: PolicyRule, others: readonly PolicyRule[]): re
 
 const ruleText = ({ peers, ports }: PolicyRule): string =>
   `${peers.map(peerText).join(' and ') || 'anywhere'} on ${ports.map(portText).join(', ') || 'every port'}`;
-
-const portText = ({ protocol, port, endPort }: PolicyPort): string =>
-  port === undefined ? `every ${protocol} port` : `${protocol} ${port}${endPort === undefined ? '' : `-${endPort}`}`;
 
 function peerText({ ipBlock, podSelector, namespaceSelector }: PolicyPeer): string {
   if (ipBlock) return [ipBlock.cidr, ...(ipBlock.except ?? [])].join(' except ');

@@ -7,6 +7,7 @@ import { floatingByTarget } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
 import type { Family } from '../../net/address.ts';
 import type { Derivation } from '../../store/store.ts';
+import { predatesSecondFamily } from './ip.ts';
 import { isEligible } from './ip-faults.ts';
 import { permission } from './subnet-selection.ts';
 import { subnetNetwork } from './subnets.ts';
@@ -22,7 +23,8 @@ export const refusedFloating: Derivation<Inputs, ReadonlyMap<string, string>, [t
       const subnet = world.get('Subnet', ip.spec.subnet);
       const network = world.derive(subnetNetwork, ip.spec.subnet);
       if (!subnet || !network || permission(world, subnet, ip.meta.namespace) || !isEligible(world, key)) return [];
-      return [{ key, ip, families: network.families.map(({ family }) => family) }];
+      const ranges = predatesSecondFamily(ip, network) ? network.families.slice(0, 1) : network.families;
+      return [{ key, ip, families: ranges.map(({ family }) => family) }];
     });
     for (const { key, families } of permitted.sort((a, b) => precedes(a.ip, b.ip))) {
       const winner = families.flatMap((family) => holders.get(family) ?? [])[0];

@@ -11,7 +11,7 @@ import { precedes } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { refusedFloating } from './floating-targets.ts';
-import { lacksAddress, namesAddress, portOf } from './ip.ts';
+import { lacksAddress, namesAddress, portOf, predatesSecondFamily } from './ip.ts';
 import { addressFinding, conflict, isEligible, ownFault } from './ip-faults.ts';
 import { ipReferences } from './ip-references.ts';
 import { isLeftOver } from './stateful-sets.ts';
@@ -24,11 +24,12 @@ export function ipFinding(world: World<Inputs>, key: string): Finding | undefine
   const ip = world.get('IP', key);
   const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
   if (!ip || !network) return undefined;
-  return (
-    world.derive(ipFault, key) ??
-    // An IP with all its addresses can still be refused to a pod.
-    (lacksAddress(ip, network) || !(ip.made || ip.bound) ? world.get('Allocation', key) : undefined)
-  );
+  const fault = world.derive(ipFault, key);
+  if (fault) return fault;
+  // An IP with all its addresses can still be refused to a pod.
+  const refusal = lacksAddress(ip, network) || !(ip.made || ip.bound) ? world.get('Allocation', key) : undefined;
+  // If the new range of a Subnet is full, an older IP goes on with one family.
+  return refusal?.reason === 'SubnetExhausted' && predatesSecondFamily(ip, network) ? undefined : refusal;
 }
 
 /** Why an IP is not accepted, whichever pod it is for. */

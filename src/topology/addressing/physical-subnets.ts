@@ -11,7 +11,7 @@ import { nameHash } from '../../model/name-hash.ts';
 import { type Address, familyOf, parseAddress } from '../../net/address.ts';
 import { macOf } from '../../net/mac.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { addressesOf, macOfIp } from './ip.ts';
+import { addressesOf, lacksAddress, macOfIp } from './ip.ts';
 import { addressFinding, describe } from './ip-faults.ts';
 import { holderOfAddress } from './ip-findings.ts';
 import { subnetNetwork } from './subnets.ts';
@@ -33,11 +33,11 @@ export const physicalRouterPort: Derivation<Inputs, PhysicalRouterPort | undefin
     for (const key of routerIps(world, name)) {
       const ip = world.get('IP', key)!;
       const addresses = addressesOf(ip, network);
-      if (addresses.length === network.families.length) return { addresses, mac: macOfIp(ip, addresses) };
+      if (!lacksAddress(ip, network)) return { addresses, mac: macOfIp(ip, addresses) };
     }
     // A user deleted the IP: pods use the port, so it stays until the IP exists again.
     const addresses = (subnet.router ?? []).flatMap((text) => parseAddress(text) ?? []);
-    return addresses.length === network.families.length ? { addresses, mac: macOf(addresses[0]!) } : undefined;
+    return addresses.length > 0 ? { addresses, mac: macOf(addresses[0]!) } : undefined;
   },
 };
 

@@ -1,11 +1,14 @@
 /** The Gateways of an Egress, and the Vpc whose pods it selects. */
 
+import type { ServiceName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { keyOf } from '../../model/meta.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { carriersOf, gatewayListFinding, notReady, waysOf } from './carriers.ts';
 import type { GatewayWay } from './gateways.ts';
 import { gatewayEnds } from './gateways.ts';
+import { serviceSource } from './snat-service.ts';
 
 /**
  * How the pods of an Egress leave now. Before its first packet is sent to a Gateway, the status says so (`vpc`), and stays.
@@ -47,6 +50,7 @@ export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
       keepsSources: spec.snat === 'Disabled',
       inForce: before !== undefined,
     });
+    if (spec.snatService) return wayOfService(world, egress, spec.snatService, vpc, reference);
     const held = { vpc: before, record: before, state: 'held', carriers: [], gateways: [] } as const;
     // A Gateway that vanishes must not set pods free.
     if (vpc === undefined || reference) {
@@ -79,6 +83,35 @@ export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
     return { ...way, state: 'inForce', finding };
   },
 };
+
+/** The rows of such an Egress are not held after a mistake, because the Service's last address may go to another tenant. */
+function wayOfService(
+  world: World<Inputs>,
+  { spec, vpc: before, carried }: Inputs['Egress'],
+  service: ServiceName,
+  wantedVpc: string | undefined,
+  listFinding: Finding | undefined,
+): EgressWay {
+  const vpc = listFinding ? before : wantedVpc;
+  const source = serviceSource(world, service, vpc ?? '', listFinding ? carried : spec.gateways);
+  const reference = listFinding ?? source.reference;
+  const gateways = source.gateway ? [source.gateway] : [];
+  const carriers = carriersOf(gateways);
+  const way = { vpc, record: before, carriers, gateways, reference, finding: undefined };
+  if (before === undefined && reference) return { ...way, vpc: undefined, state: 'held' };
+  const state = before === undefined ? 'waiting' : 'inForce';
+  // The status must name the other Vpc before its pods are sent to a Gateway.
+  if (before !== undefined && before !== vpc)
+    return { ...way, vpc: before, record: vpc, state, carriers: [], gateways: [] };
+  if (carriers.length > 0) return { ...way, record: vpc, state };
+  const consequence =
+    state === 'waiting' ? 'the selected pods leave as without this Egress.' : 'the traffic of this Egress is dropped.';
+  if (reference)
+    return { ...way, state, reference: { ...reference, message: `${reference.message} (Until then ${consequence})` } };
+  if (source.gateway) return { ...way, state, finding: notReady([source.gateway.name], consequence) };
+  const message = `Service ${keyOf(service)} (snatService) has no external address: ${consequence} See kubectl -n ${service.namespace} describe service ${service.name}`;
+  return { ...way, state, finding: { reason: 'ServiceAddressPending', message } };
+}
 
 /** Make before break: Gateways that the spec no longer names and that still carry the traffic. */
 function previousCarriers(world: World<Inputs>, { vpc = '', carried, spec }: Inputs['Egress']): readonly string[] {

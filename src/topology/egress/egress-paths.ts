@@ -6,6 +6,7 @@
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { floatingByTarget, targetOf } from '../../model/indexes.ts';
+import { keyOf } from '../../model/meta.ts';
 import type { Family } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -28,6 +29,8 @@ export interface EgressPath {
   readonly destinations?: readonly string[];
   /** It takes no packets until one of its Gateways is ready for the first time. */
   readonly waiting?: true;
+  /** The Service, as `namespace/name`, whose external addresses are the source addresses. */
+  readonly service?: string;
 }
 
 /** A Gateway of a path. */
@@ -100,23 +103,26 @@ function floatingPath(world: World<Inputs>, key: string, ip: IPFacts): readonly 
 function pathOfEgress(world: World<Inputs>, name: string, subnet: string): EgressPath {
   const egress = world.get('Egress', name)!;
   const way = world.derive(egressWay, name)!;
-  const { destinations } = egress.spec;
+  const { destinations, snatService } = egress.spec;
   return {
     by: { kind: 'Egress', name },
     through: 'gateways',
     gateways: gatewaysOf(world, egress.spec, presentCarriers(world, egress, way), subnet),
     ...(destinations ? { destinations } : {}),
+    ...(snatService ? { service: keyOf(snatService) } : {}),
     ...(way.state === 'waiting' ? { waiting: true } : {}),
   };
 }
 
 /** The spec of an Egress, or a Subnet's `egress`. */
-type GatewaySpec = Partial<Pick<Inputs['Egress']['spec'], 'gateways' | 'snat' | 'snatAddresses' | 'destinations'>>;
+type GatewaySpec = Partial<
+  Pick<Inputs['Egress']['spec'], 'gateways' | 'snat' | 'snatAddresses' | 'snatService' | 'destinations'>
+>;
 
 /** The Gateways of a spec, or the previous ones while those still carry the traffic. */
 function gatewaysOf(
   world: World<Inputs>,
-  { gateways = [], snat, snatAddresses, destinations }: GatewaySpec,
+  { gateways = [], snat, snatAddresses, snatService, destinations }: GatewaySpec,
   carriers: readonly GatewayWay[],
   subnet: string,
 ): readonly PathGateway[] {
@@ -125,7 +131,7 @@ function gatewaysOf(
   const isUsed = (family: Family) => destinations?.some((text) => parseCidr(text)?.family === family) ?? true;
   const families = snat === 'Disabled' ? [] : familiesOf(world, subnet).filter(isUsed);
   return names.map((name) => {
-    const way = world.derive(gatewayWay, name);
+    const way = snatService ? carriers.find((each) => each.name === name) : world.derive(gatewayWay, name);
     const sources = families.flatMap((family) => (way && visibleAddress(way, family, snatAddresses)) ?? []);
     return { name, carries: carrying.includes(name), sources };
   });

@@ -15,6 +15,25 @@ describe('the API server, when the ranges of a Subnet are changed', function () 
     assert.match(body.message, /spec\.cidrs.*for a smaller range.*create a second Subnet/);
   });
 
+  it('accepts a second family at the end of the list, with its router, and never takes it away again', async () => {
+    const report = (status: object) => patch('Subnet', 'dual', { status }, { part: '/status' });
+    const change = async (spec: object) => (await patch('Subnet', 'dual', { spec }, { dryRun: true })).status;
+    const single = { cidrs: ['10.1.0.0/24'], gateways: ['10.1.0.9'] };
+    const dual = { cidrs: ['10.1.0.0/24', 'fd01::/64'], gateways: ['10.1.0.9', 'fd01::9'] };
+    await create('Subnet', 'dual', { vpc: 'team-a', ...single });
+    await report(single);
+    assert.equal(await change({ cidrs: dual.cidrs }), 200);
+    assert.equal(await change({ cidrs: dual.cidrs.toReversed() }), 422);
+    assert.equal(await change({ ...dual, gateways: ['10.1.0.1', 'fd01::9'] }), 422);
+    assert.equal(await change({ ...dual, gateways: ['fd01::9'] }), 422, 'the IPv4 router would move');
+    assert.equal((await patch('Subnet', 'dual', { spec: dual })).status, 200);
+    assert.equal(await change(single), 200, 'a family that waits is withdrawn');
+    await report(dual);
+    assert.equal(await change(single), 422);
+    assert.equal(await change({ gateways: ['10.1.0.9', 'fd01::1'] }), 422);
+    await remove('Subnet', 'dual');
+  });
+
   it('measures the ranges of a Subnet by those in force, and lets a Subnet that never was choose freely', async () => {
     const condition = { type: 'Accepted', reason: 'Overlap', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' };
     const report = (status: object) => patch('Subnet', 'growing', { status }, { part: '/status' });

@@ -121,7 +121,11 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
         placement: { nodeSelector: selector, replicas: 2, preferredNodes: ['n1'], failback: 'Never' },
       },
     },
-    { ...offer, sharedVpc: 'default', allowFrom: [{ subnet: 'web' }, { cidr: '10.1.0.0/24' }] },
+    {
+      ...offer,
+      sharedVpc: 'default',
+      allowFrom: [{ subnet: 'web' }, { cidr: '10.1.0.0/24', ports: [{ protocol: 'TCP', port: 80, endPort: 81 }] }],
+    },
     { ...offer, gateway: { external: { nodeAddress: true } } },
   ],
   VpcClaim: [
@@ -203,7 +207,10 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
         snatAddresses: ['192.0.2.9'],
         snatExceptions: ['10.0.0.0/8'],
       },
-      isolation: { mode: 'Private', allowFrom: [{ subnet: 'db' }, { cidr: '10.9.0.0/16' }] },
+      isolation: {
+        mode: 'Private',
+        allowFrom: [{ subnet: 'db' }, { cidr: '10.9.0.0/16', ports: [{ protocol: 'TCP', port: 80, endPort: 81 }] }],
+      },
       dhcp: {
         mode: 'Enabled',
         leaseSeconds: 60,
@@ -264,6 +271,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       snat: 'Enabled',
       snatAddresses: ['192.0.2.9'],
     },
+    { namespaceSelector: selector, gateways: ['edge'], snatService: { namespace: 'team', name: 'mail' } },
   ],
   NetworkAttachment: [
     {
@@ -431,6 +439,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       bfd: { minRxMilliseconds: 300, minTxMilliseconds: 300, multiplier: 3 },
       mirroring: {
         sessionsPerNamespace: 4,
+        nodeMirror: { nodeSelector: selector, interface: 'mirror0', direction: 'Both' },
         nodeInterfaces: 'Denied',
         collectors: ['192.0.2.0/24'],
         namespaceSelector: selector,

@@ -45,10 +45,10 @@ const cases: readonly Case[] = [
     says: ['spec.cidrs', "can't be changed", 'second Subnet'],
   },
   {
-    title: 'a family more in a Subnet',
+    title: 'a second family before the first one of a Subnet',
     kind: 'Subnet',
     spec: web,
-    change: { cidrs: ['10.1.0.0/24', 'fd01::/64'] },
+    change: { cidrs: ['fd01::/64', '10.1.0.0/24'] },
     says: ["can't be changed"],
   },
   {

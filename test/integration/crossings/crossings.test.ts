@@ -24,6 +24,7 @@ import {
   physicalNetworks,
   podWith,
   routed,
+  secondFamily,
   sources,
   virtualIPs,
   waysToOthers,
@@ -123,20 +124,22 @@ function clusterWith(settings: string, group: typeof combinations): History {
       slices: [{vpc: green, ports: [{name: tcp, protocol: TCP, port: 8080}], endpoints: ${JSON.stringify(around.stranger.map((address) => ({ address })))}}]}]`),
     'VpcPeering across {vpc: default, cluster: west, peer: green, peerCidrs: [10.77.0.0/24, "fd01:77::/64"]}',
     clusterPolicies[0]!,
-  ).apply(
-    ...Object.values(others).flatMap(({ key, place }) => [
-      `Namespace ${key.split('/')[0]}`,
-      `Pod ${key} {nodeName: n1} with {labels: {place: ${place}}}`,
-    ]),
-    foreignPod('peer/x', 'w1', foreignAddress),
-    ...waysToOthers,
-    ...group.flatMap((names, index) => [
-      `Namespace c${index}`,
-      podWith(names, index),
-      ...waysToPod(index),
-      ...objectsOf(names, index),
-    ]),
-  );
+  )
+    .apply(secondFamily)
+    .apply(
+      ...Object.values(others).flatMap(({ key, place }) => [
+        `Namespace ${key.split('/')[0]}`,
+        `Pod ${key} {nodeName: n1} with {labels: {place: ${place}}}`,
+      ]),
+      foreignPod('peer/x', 'w1', foreignAddress),
+      ...waysToOthers,
+      ...group.flatMap((names, index) => [
+        `Namespace c${index}`,
+        podWith(names, index),
+        ...waysToPod(index),
+        ...objectsOf(names, index),
+      ]),
+    );
   return history.apply(
     `Vpc default {nodeAttachment: {}, ${settings}, staticRoutes: ${JSON.stringify(forwardingRoutes(history, group))}}`,
     ...history.now.world.all('Service').flatMap((key) => slices(history, ...(key.split('/') as [string, string]))),
@@ -333,6 +336,7 @@ class Paths {
   #holderOf(address: string): string {
     const own = `IP/c${this.#index}`;
     if (address === this.#address(`${own}/p`)) return 'pod';
+    if (address === this.#address('IP/public/service-outer')) return 'Service';
     if (address === routed.gateway[this.#family]) return 'Gateway';
     if (
       [`${own}/public`, `${own}/pair-public`].some(

@@ -152,6 +152,7 @@ class Asking {
       ['additional interface', at(`${own}/p net1`, `${own}/p net2`)],
       ['floating address', at(`${own}/public`, `${own}/spread`)],
       ['forwarded', at('join n1', 'join n2').map(forwardedFrom)],
+      ['Service', at('ingress public/outer')],
       ['join', at('join n1')],
       ['other join', at('join n2')],
       ['service link', at('service link n1')],

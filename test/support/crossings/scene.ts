@@ -29,10 +29,11 @@ import {
   physicalNetworks,
   podWith,
   port,
+  secondFamily,
   waysToOthers,
   waysToPod,
 } from './surroundings.ts';
-import { features, placeOf } from './table.ts';
+import { features, nodeMirror, placeOf } from './table.ts';
 
 const typeOf = (kind: string) => sourceKinds[kind as SourceKind].type;
 
@@ -70,7 +71,11 @@ export class Scene {
   }
 
   static async up(settings: object = {}): Promise<Scene> {
-    const networkConfig = { ...defaultNetworkConfig, ...settings, mirroring: { nodeInterfaces: 'Allowed' } };
+    const networkConfig = {
+      ...defaultNetworkConfig,
+      ...settings,
+      mirroring: { nodeInterfaces: 'Allowed', nodeMirror },
+    };
     return new Scene(await Cluster.up({ external: true, networkConfig, definitions: [clusterNetworkPolicyCrd] }));
   }
 
@@ -98,6 +103,8 @@ export class Scene {
     for (const { kind, metadata } of networks.map(sketch))
       if (kind === 'Gateway' || kind === 'Subnet')
         await cluster.wait(`${typeOf(kind).plural}.subnetes.io/${metadata.name}`, undefined, 90);
+    await this.#apply([secondFamily]);
+    await cluster.wait('vsub/grown', undefined, 90);
     await this.#apply([...waysToOthers, ...indexes.flatMap(waysToPod), ...indexes.flatMap(attachments)]);
     await Promise.all(Object.entries(others).map(([name, other]) => this.#startOther(name, other)));
     if (hasTiers) await this.#apply(clusterPolicies);

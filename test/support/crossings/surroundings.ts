@@ -72,6 +72,14 @@ export const networks: readonly string[] = [
   subnet('central', 'default', 1, 'egress: {mode: Centralized, gateways: [default]}'),
   subnet('closed', 'default', 2, 'egress: {mode: None}'),
   subnet('private', 'default', 3, 'isolation: {mode: Private}'),
+  subnet(
+    'ports',
+    'default',
+    21,
+    `isolation: {mode: Private, allowFrom: [{subnet: friend, ports: [{protocol: TCP, port: 81, endPort: ${port - 1}}]},
+    {subnet: default, ports: [{protocol: TCP, port: 80}, {protocol: TCP, port: ${port}}, {protocol: UDP}]}]}`,
+  ),
+  `Subnet grown {vpc: default, cidrs: [10.22.0.0/24], ${selects('place', 'grown')}}`,
   subnet('announced', 'default', 10, 'egress: {snat: Disabled}'),
   // It has rows without any node. A static route of the nodes' router stands for its sessions.
   'BGPPeer fabric {nodeSelector: {matchLabels: {rack: none}}, localASN: 65001, routers: [{address: 172.30.0.254}], announce: [{subnet: announced}]}',
@@ -90,9 +98,13 @@ export const networks: readonly string[] = [
     `Egress ${vpc}-partners {${selects('partners')}, priority: 1, destinations: ${partners}, gateways: [${vpc}],
       snatAddresses: ${JSON.stringify(sources['Egress for partners'][vpc])}}`,
   ]),
+  `Egress service {${selects('service')}, priority: 300, gateways: [default], snatService: {namespace: public, name: outer}}`,
   'LoadBalancerIPPool campus {subnet: campus, serviceSelector: {matchLabels: {pool: gateway}}}',
   `LoadBalancerIPPool nodes {cidrs: ${JSON.stringify(nodePool)}, serviceSelector: {matchLabels: {pool: nodes}}}`,
 ];
+
+/** The edit by which one of these Subnets gains IPv6. */
+export const secondFamily = subnet('grown', 'default', 22);
 
 /** The addresses of the routed Gateway, and of its node. */
 export const routed = { gateway: ['10.12.0.9', 'fd01:12::9'], node: ['10.12.0.1', 'fd01:12::1'] } as const;

@@ -35,6 +35,7 @@ export type Source =
   | 'Gateway'
   | 'Egress'
   | 'Egress for partners'
+  | 'Service'
   | 'floating address'
   | 'additional interface';
 
@@ -120,6 +121,8 @@ export type Place =
   | 'central'
   | 'closed'
   | 'private'
+  | 'ports'
+  | 'grown'
   | 'announced'
   | 'routed'
   | 'stretched'
@@ -219,6 +222,9 @@ export const features: Readonly<Record<string, Feature>> = {
   'egress Centralized': { place: 'central', changes: () => ({ ...leaves('campus as Gateway'), ...hidesClients }) },
   'egress None': { place: 'closed', changes: () => ({ ...leaves('dropped'), ...hidesClients }) },
   'isolation Private': { place: 'private' },
+  // docs/guides/vpcs.md: it admits the default Subnet on the pod's ports, and the peered Vpc only on other ports.
+  'isolation with ports': { place: 'ports' },
+  'a Subnet that gained IPv6': { place: 'grown' },
   // docs/guides/self-service.md: its Subnet is closed, and its pods leave through their nodes.
   'a claim in a shared Vpc': {
     place: 'claimed',
@@ -278,6 +284,12 @@ export const features: Readonly<Record<string, Feature>> = {
       usesGateways(place)
         ? { ...leaves('campus as Egress'), ...hidesClientsIn(place), ...publicPodFrom(place, 'public pod as Egress') }
         : {},
+  },
+  // Its Service and Gateway are in the default Vpc.
+  'an Egress with the address of a Service': {
+    label: 'service',
+    changes: (place) =>
+      usesGateways(place) && place !== 'tenant' ? { ...leaves('campus as Service'), ...hidesClients } : {},
   },
   'an Egress with destinations': {
     label: 'partners',
@@ -454,6 +466,9 @@ export const vpcSettings: Readonly<Record<string, string>> = {
 /** Fields of the NetworkConfig that change no path. They need the kernel's datapath: test/kernel sends the packets. */
 export const clusterSettings = { encryption: { encryption: 'Enabled' } } as const;
 
+/** The mirror of whole nodes changes no path. It is on while packets judge the pairs. */
+export const nodeMirror = { nodeSelector: {}, interface: 'mirror999' } as const;
+
 const groupOf = ({ place, group }: Feature): string | undefined => (place ? 'place' : group);
 
 /** Every two features that a pod can have together. */
@@ -484,6 +499,9 @@ function isAllowed(own: readonly Feature[], path: Path, outcome: Outcome): boole
   // "isolation: Private and policies must both allow a packet." It admits all nodes.
   const isPrivate = isEth0 && own.some(({ place }) => place === 'private' || place === 'claimed');
   if (direction === 'ingress' && isPrivate && !names(['as other join', 'as forwarded'])) return false;
+  const hasPorts = isEth0 && own.some(({ place }) => place === 'ports');
+  if (direction === 'ingress' && hasPorts && !names(['as other join', 'as forwarded', 'as peer', 'as neighbour']))
+    return false;
   for (const { admin } of own) {
     if (admin && names(admin.accepts)) return true;
     if (admin && names(admin.denies)) return false;

@@ -25,6 +25,7 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   DeletionWithheld: { needs: 'a database', test: 'integration/laws/laws.test.ts', as: 'deletionsWithheld' },
   Internal: { needs: 'a bug', test: 'integration/reconcile/line.test.ts', as: "'failed'" },
   Expired: { needs: 'time', test: 'unit/kinds/mirror-session/cases/over.out.yaml' },
+  ServiceAddressPending: { needs: 'time', test: 'unit/topology/snat-service.test.ts' },
   NodesPending: { needs: 'a node', test: 'unit/kinds/mirror-session/cases/waits-for-a-node.out.yaml' },
   NodeUnreachable: { needs: 'a node', test: 'unit/kinds/ip/cases/node-unreachable.out.yaml' },
   WaitingForPort: { needs: 'a node', test: 'unit/kinds/ip/cases/of-an-additional-interface.out.yaml' },

@@ -311,7 +311,24 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           mode: { type: 'string', enum: ['Open', 'Private'] },
           allowFrom: {
             type: 'array',
-            items: { type: 'object', properties: { subnet: { type: 'string' }, cidr: { type: 'string' } } },
+            items: {
+              type: 'object',
+              properties: {
+                subnet: { type: 'string' },
+                cidr: { type: 'string' },
+                ports: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                      port: { type: 'integer' },
+                      endPort: { type: 'integer' },
+                    },
+                  },
+                },
+              },
+            },
           },
         },
       },
@@ -435,7 +452,24 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       sharedVpc: { type: 'string' },
       allowFrom: {
         type: 'array',
-        items: { type: 'object', properties: { subnet: { type: 'string' }, cidr: { type: 'string' } } },
+        items: {
+          type: 'object',
+          properties: {
+            subnet: { type: 'string' },
+            cidr: { type: 'string' },
+            ports: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                  port: { type: 'integer' },
+                  endPort: { type: 'integer' },
+                },
+              },
+            },
+          },
+        },
       },
       interfaces: { type: 'string', enum: ['All', 'Additional'] },
       grants: {
@@ -711,6 +745,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       destinations: { type: 'array', items: { type: 'string' }, keys: [] },
       gateways: { type: 'array', items: { type: 'string' }, keys: [] },
       snat: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      snatService: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
       snatAddresses: { type: 'array', items: { type: 'string' } },
     },
   },
@@ -1247,6 +1282,30 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
                   },
                 },
               },
+            },
+          },
+          nodeMirror: {
+            type: 'object',
+            properties: {
+              nodeSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                  matchExpressions: {
+                    type: 'array',
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string' },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', items: { type: 'string' } },
+                      },
+                    },
+                  },
+                },
+              },
+              interface: { type: 'string' },
+              direction: { type: 'string', enum: ['Ingress', 'Egress', 'Both'] },
             },
           },
           sessionsPerNamespace: { type: 'integer' },

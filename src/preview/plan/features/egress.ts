@@ -1,11 +1,22 @@
 /** What a plan changes about how pods leave their Vpc, and how they are reached from outside. */
+
+import type { PodNetwork } from '../../pod-network.ts';
 import { gain, lose, type PlanFeature, without } from '../feature.ts';
 
 export const egressPlan: PlanFeature = {
   *networkEffects(was, is) {
-    if (was.egress !== is.egress) yield (is.egress === 'None' ? lose : gain)(egressEffect(was.egress, is.egress));
+    const [lost] = without(unusableServices(is), unusableServices(was));
+    if (lost !== undefined)
+      yield lose(`can no longer leave with the address of Service ${lost}: that traffic is dropped`);
+    else if (was.egress !== is.egress) yield (is.egress === 'None' ? lose : gain)(egressEffect(was.egress, is.egress));
   },
 };
+
+/** The Services whose address an Egress of the pod needs and does not have. */
+const unusableServices = ({ egressPaths }: PodNetwork): readonly string[] =>
+  egressPaths.flatMap(({ service, waiting, gateways }) =>
+    waiting || gateways.some(({ carries }) => carries) ? [] : (service ?? []),
+  );
 
 export const floatingPlan: PlanFeature = {
   *networkEffects(was, is) {

@@ -209,7 +209,7 @@ describe('the assignment of a pod', () => {
 
   it('needs every family of its Subnet, with gateway and MTU', () => {
     const oneFamily = { ...made, spec: { ...made.spec, addresses: ['10.1.0.5'] } };
-    waits(assign([oneFamily]), /has no address of fd01::\/64 yet/);
+    waits(assign([{ ...fixed, status: { node: 'n1', uid: 'uid-1' } }]), /has no address of fd01::\/64 yet/);
     waits(assign([made], { subnet: null }), /Subnet web of IP team-a\/web-0-abcdefghij does not exist/);
     waits(assign([made], { subnet: { spec: subnet.spec } }), /Subnet web has no gateway for 10.1.0.0\/24/);
     waits(
@@ -221,6 +221,8 @@ describe('the assignment of a pod', () => {
     assert.deepEqual(assigned.state === 'assigned' && assigned.addresses, [
       { cidr: '10.1.0.5/24', gateway: '10.1.0.1' },
     ]);
+    assert.deepEqual(assign([oneFamily]), assigned, 'an IP that is older than the second family');
+    waits(assign([made], { subnet: v4only }), /Subnet web does not hold fd01::5 yet/);
   });
 
   it('derives the MAC from the first address when the IP has none, as the controller does', () => {

@@ -1,0 +1,44 @@
+/** The traffic that a Private Subnet drops from sources that `allowFrom` admits on some ports only, as OVN matches. */
+import type { Family } from '../../net/address.ts';
+import { type Cidr, everything, formatCidr, overlaps, without } from '../../net/cidr.ts';
+import { portMatch } from '../../northbound/policy-matches.ts';
+import { ipOf } from '../../northbound/rows.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import { type AllowedSource, closedPorts, portsOpenTo } from '../../topology/policies/subnet-isolation.ts';
+
+/** OVN can't negate `ip.proto` (ovn-sb(5), "nominal" fields), so this lists all protocols except TCP, UDP and SCTP. */
+const otherProtocols = Array.from({ length: 256 }, (_, number) => number)
+  .filter((number) => ![6, 17, 132].includes(number))
+  .join(',');
+
+/** The matches by a key for their ACLs. There are none unless an entry has ports. */
+export function closedPortMatches(sources: readonly AllowedSource[], family: Family): ReadonlyMap<string, string> {
+  const own = sources.filter(({ range }) => range.family === family);
+  const unlimited = own.filter(({ ports }) => !ports).map(({ range }) => range);
+  const limited = own.filter(({ ports }) => ports).map(({ range }) => range);
+  // Later fragments have no ports. They are useless without the first fragment, which is checked.
+  const from = (ranges: readonly Cidr[]): string =>
+    `${ipOf(family)}.src == {${[...new Set(ranges.map(formatCidr))].join(', ')}} && !ip.later_frag`;
+
+  const clientsByPorts = new Map<string, Cidr[]>();
+  for (const range of limited) {
+    // A narrower entry has these ports and its own, so it gets its own match.
+    const clients = without(range, [...unlimited, ...limited.filter(({ prefix }) => prefix > range.prefix)]);
+    const open = portsOpenTo(own, range);
+    const closed = (['TCP', 'UDP', 'SCTP'] as const).flatMap((protocol) => closedPorts({ protocol }, open));
+    if (clients.length > 0 && closed.length > 0)
+      getOrCreate(clientsByPorts, closed.map((each) => `(${portMatch(each)})`).join(' || '), () => []).push(...clients);
+  }
+  const matches = new Map<string, string>(
+    [...clientsByPorts].map(([ports, clients]) => [
+      `ports/${formatCidr(clients[0]!)}`,
+      `${from(clients)} && (${ports})`,
+    ]),
+  );
+  // Each range costs a flow for every protocol, so the ranges are as wide as the unlimited sources permit.
+  const wide = without(everything(family), unlimited).filter((block) =>
+    limited.some((range) => overlaps(block, range)),
+  );
+  if (wide.length > 0) matches.set('protocols', `${from(wide)} && ip.proto == {${otherProtocols}}`);
+  return matches;
+}

@@ -1,0 +1,59 @@
+/** `Egress.spec.snatService`: the Gateway that serves a LoadBalancer Service, and the Service's addresses there. */
+import type { ServiceName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { gatewaysOfVpc } from '../../model/indexes.ts';
+import { keyOf } from '../../model/meta.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { familyOf } from '../../net/address.ts';
+import type { World } from '../../store/store.ts';
+import { holderOfAddress } from '../addressing/ip-findings.ts';
+import { waysOf } from './carriers.ts';
+import type { GatewayWay } from './gateways.ts';
+
+/** What an Egress gets from its Service. No field is set while the Service waits for its address. */
+export interface ServiceSource {
+  /** The Gateway, with only the addresses and families of the Service. */
+  readonly gateway?: GatewayWay;
+  /** A mistake in the reference. */
+  readonly reference?: Finding;
+}
+
+/** Looks for the addresses of a Service at the `listed` Gateways of a Vpc. */
+export function serviceSource(
+  world: World<Inputs>,
+  name: ServiceName,
+  vpc: string,
+  listed: readonly string[],
+): ServiceSource {
+  const key = keyOf(name);
+  const service = world.get('Service', key);
+  const mistake = (reason: Finding['reason'], text: string): ServiceSource => ({
+    reference: { reason, refs: [`Service/${key}`], message: `Service ${key} (snatService) ${text}` },
+  });
+  if (!service)
+    return mistake('RefNotFound', 'not found. Create it, or reference another one: kubectl get services -A');
+  if (service.type !== 'LoadBalancer')
+    return mistake('RefNotAccepted', `has type ${service.type}. Give it type LoadBalancer, or reference another one.`);
+  if (service.ingress.length === 0) return {};
+  for (const way of waysOf(world, vpc, world.list(gatewaysOfVpc, vpc))) {
+    const addresses = service.pooled ? service.ingress.filter((address) => serves(world, way, name, address)) : [];
+    if (addresses.length === 0) continue;
+    if (!listed.includes(way.name))
+      return mistake('AddressNotOfGateway', `is served by Gateway ${way.name}. Add that Gateway to spec.gateways.`);
+    const transit = way.transit.filter(({ family }) => addresses.some((address) => familyOf(address) === family));
+    return { gateway: { ...way, addresses, transit } };
+  }
+  return mistake(
+    'AddressNotOfGateway',
+    `has the address ${service.ingress.join(', ')}, which no Gateway of Vpc ${vpc} serves. Reference a Service of that Vpc whose LoadBalancerIPPool has the Gateway's External Subnet in spec.subnet.`,
+  );
+}
+
+/** The status of a Service can be outdated, so the IP object of the address must agree with it. */
+function serves(world: World<Inputs>, way: GatewayWay, service: ServiceName, address: string): boolean {
+  if (way.addresses.includes(address)) return true;
+  const subnet = world.get('Gateway', way.name)?.spec.external.subnet ?? '';
+  const ip = world.get('IP', holderOfAddress(world, subnet, address) ?? '');
+  if (ip?.gateway !== way.name || ip.meta.namespace !== service.namespace || ip.spec.floating) return false;
+  return ip.spec.target === undefined || ip.spec.target.name === service.name;
+}

@@ -1,0 +1,32 @@
+/** Sums up what the agents report about a mirror. */
+import type { Verdict } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+
+/**
+ * The verdict from the reports of the nodes that take part; `undefined` if all are ready. Nodes that are not Ready are
+ * ignored.
+ */
+export function nodesVerdict(world: World<Inputs>, key: string, nodes: readonly string[]): Verdict | undefined {
+  const all = [...new Set(nodes)].filter((node) => world.get('Node', node)?.ready !== false);
+  const states = all.map((node) => ({
+    node,
+    said: world.get('NodeNetwork', node)?.mirrors?.find(({ session }) => session === key),
+  }));
+  const bad =
+    states.find(({ said }) => said?.state === 'Exhausted') ?? states.find(({ said }) => said?.state === 'Failed');
+  if (bad)
+    return {
+      status: 'False',
+      reason: bad.said?.state === 'Exhausted' ? 'MirrorsExhausted' : 'SinkDown',
+      message: `Node ${bad.node}: ${bad.said?.message ?? 'mirroring failed.'}`,
+    };
+  const waiting = states.filter(({ said }) => said?.state !== 'Ready').map(({ node }) => node);
+  if (waiting.length === 0) return undefined;
+  const more = waiting.length > 3 ? ', …' : '';
+  return {
+    status: 'False',
+    reason: 'NodesPending',
+    message: `${all.length - waiting.length} of ${all.length} nodes mirror. Waiting for ${waiting.slice(0, 3).join(', ')}${more}.`,
+  };
+}
