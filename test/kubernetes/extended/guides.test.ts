@@ -35,6 +35,7 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'guides/traffic-mirroring': { 'kubectl -n clinic get': /look +mirror0 on the nodes +Both +1 .* True +Mirroring/ },
   'guides/cdk8s': {},
   'guides/creation-order': { 'kubectl -n outlet exec': /^db-0$/ },
+  'guides/interfaces': {},
   'guides/services': {},
   'guides/network-policies': {},
   'guides/security-groups': {},
