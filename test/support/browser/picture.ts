@@ -7,7 +7,7 @@ import { Browser } from './browser.ts';
 
 const [file = 'topology.png', ...paths] = process.argv.slice(2);
 const { VIEW = '', PLAN } = process.env;
-const width = 1200;
+const width = 1040;
 const source = {
   name: 'examples',
   stored: false,
