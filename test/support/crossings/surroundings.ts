@@ -75,11 +75,11 @@ export const networks: readonly string[] = [
   subnet(
     'ports',
     'default',
-    21,
+    31,
     `isolation: {mode: Private, allowFrom: [{subnet: friend, ports: [{protocol: TCP, port: 81, endPort: ${port - 1}}]},
     {subnet: default, ports: [{protocol: TCP, port: 80}, {protocol: TCP, port: ${port}}, {protocol: UDP}]}]}`,
   ),
-  `Subnet grown {vpc: default, cidrs: [10.22.0.0/24], ${selects('place', 'grown')}}`,
+  `Subnet grown {vpc: default, cidrs: [10.32.0.0/24], ${selects('place', 'grown')}}`,
   subnet('announced', 'default', 10, 'egress: {snat: Disabled}'),
   // It has rows without any node. A static route of the nodes' router stands for its sessions.
   'BGPPeer fabric {nodeSelector: {matchLabels: {rack: none}}, localASN: 65001, routers: [{address: 172.30.0.254}], announce: [{subnet: announced}]}',
@@ -104,7 +104,7 @@ export const networks: readonly string[] = [
 ];
 
 /** The edit by which one of these Subnets gains IPv6. */
-export const secondFamily = subnet('grown', 'default', 22);
+export const secondFamily = subnet('grown', 'default', 32);
 
 /** The addresses of the routed Gateway, and of its node. */
 export const routed = { gateway: ['10.12.0.9', 'fd01:12::9'], node: ['10.12.0.1', 'fd01:12::1'] } as const;

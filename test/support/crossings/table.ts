@@ -289,7 +289,7 @@ export const features: Readonly<Record<string, Feature>> = {
   'an Egress with the address of a Service': {
     label: 'service',
     changes: (place) =>
-      usesGateways(place) && place !== 'tenant' ? { ...leaves('campus as Service'), ...hidesClients } : {},
+      usesGateways(place) && !place.endsWith('tenant') ? { ...leaves('campus as Service'), ...hidesClients } : {},
   },
   'an Egress with destinations': {
     label: 'partners',
