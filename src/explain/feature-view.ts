@@ -6,7 +6,7 @@ import type { Simulation } from '../preview/simulation.ts';
 import type { World } from '../store/store.ts';
 
 /** The objects of a cluster, or of manifests. */
-export type Cluster = Pick<Simulation, 'world' | 'objects'>;
+export type Cluster = Pick<Simulation, 'world' | 'objects'> & Partial<Pick<Simulation, 'findings'>>;
 
 /** A cluster as far as the user may read it. */
 export interface KnownCluster extends Cluster {

@@ -3,8 +3,9 @@
 import { type Condition, findCondition, hasEndedAsPlanned, type KindName, type Kinds } from '../../api/index.ts';
 import { hasTrait, reasonEntry, severityOf } from '../../api/reason-lookup.ts';
 import { allKinds } from '../../kinds/index.ts';
-import type { StoredObject } from '../../manifests/complete.ts';
+import { nameOf, type StoredObject } from '../../manifests/complete.ts';
 import { keyOf } from '../../model/facts.ts';
+import { unknownSurroundings } from '../../preview/surroundings.ts';
 import type { Cluster } from '../feature-view.ts';
 import type { Entry, OtherEntry, Problem } from './topology-data.ts';
 
@@ -20,8 +21,16 @@ export function entriesOf<K extends KindName, T extends Entry>(
   const partial = isPartial(cluster);
   return [...cluster.objects.values()].flatMap((object) => {
     const entry = object.kind === kind ? entryOf(object as unknown as Kinds[K]) : undefined;
-    return entry ? [{ ...entry, ...problemIn(object, partial) }] : [];
+    return entry ? [{ ...entry, ...shownProblem(cluster, object, partial) }] : [];
   });
+}
+
+/** As in `lint`, manifests may refer to objects that every cluster has, such as the Service of cluster DNS. */
+function shownProblem({ findings }: Cluster, object: StoredObject, partial: boolean): { readonly problem?: Problem } {
+  const found = problemIn(object, partial);
+  if (!partial || found.problem?.reason !== 'RefNotFound') return found;
+  const [missing = ''] = findings?.get(nameOf(object))?.ResolvedRefs?.refs ?? [];
+  return unknownSurroundings.has(missing) ? {} : found;
 }
 
 /** The problem of an object, as a field for its entry. @param partial whether the cluster has more objects than are known */
@@ -50,7 +59,7 @@ export function others(cluster: Cluster): readonly OtherEntry[] {
   const partial = isPartial(cluster);
   return [...cluster.objects.values()].flatMap((object) => {
     const { kind, metadata } = object;
-    const { problem } = otherKinds.has(kind) ? problemIn(object, partial) : {};
+    const { problem } = otherKinds.has(kind) ? shownProblem(cluster, object, partial) : {};
     if (!problem) return [];
     // Pods come and go all the time, and a full Subnet has its own problem.
     const isRoutine = problem.severity !== 'broken' || problem.reason === 'SubnetExhausted';

@@ -40,6 +40,15 @@ spec: {replicas: 2, template: {spec: {containers: [{name: main}]}}}
 ).documents.map(({ object }) => object);
 
 describe('the topology page', () => {
+  it('does not miss cluster DNS in manifests, but misses other Services', () => {
+    const problemWith = (name: string) => {
+      const spec = { clusterServices: [{ namespace: 'kube-system', name }] };
+      const vpc = { apiVersion: 'subnetes.io/v1alpha1', kind: 'Vpc', metadata: { name: 'a' }, spec };
+      return topology(simulate([vpc]), 'test', new Date(0)).vpcs[0]?.problem?.reason;
+    };
+    assert.deepEqual(['kube-dns', 'other'].map(problemWith), [undefined, 'RefNotFound']);
+  });
+
   it('shows a Deployment only for the ReplicaSets that one has created', () => {
     const pod = (owner: string, labels: Record<string, string>) => {
       const ownerReferences = [
