@@ -490,9 +490,8 @@ function replaced(spec: unknown, [step, ...rest]: readonly Step[], value: unknow
 
 /** The slips for one field. Those against its type are answered by the API server before any rule of ours. */
 function slipsOf(schema: JsonSchema): { readonly ours: readonly unknown[]; readonly types: readonly unknown[] } {
-  if (schema.type === 'boolean' && schema.const === undefined) return { ours: [], types: ['yes', 1] };
+  if (schema.type === 'boolean') return { ours: [], types: ['yes', 1] };
   if (schema.enum) return { ours: [], types: [String(schema.enum[0]).toLowerCase(), true] };
-  if (schema.const === true) return { ours: [false], types: ['yes', 1] };
   if (schema.type === 'integer') return { ours: [], types: ['5', 1.5, '5s'] };
   if (schema.type === 'array') return { ours: [], types: ['a', 5] };
   if (schema.type === 'object') return { ours: [], types: ['a', []] };
