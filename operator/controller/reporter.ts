@@ -17,6 +17,7 @@ import {
 } from '../../src/api/index.ts';
 import { printedLists } from '../../src/api/printed-lists.ts';
 import { isEndedByPerson } from '../../src/api/reason-lookup.ts';
+import { stallsAt } from '../../src/api/stall-grace.ts';
 import { allKinds } from '../../src/kinds/index.ts';
 import type { News, Report } from '../../src/kinds/kind.ts';
 import type { EventRecorder } from '../../src/kube/index.ts';
@@ -49,6 +50,8 @@ export class Reporter {
   readonly #stage: Stage;
   /** When the status of an object began to wait. */
   readonly #waitingSince = new Map<string, { readonly at: number; readonly leaving: boolean }>();
+  /** The timers of objects that will become Stalled unless their problem ends. */
+  readonly #stallTimers = new Map<string, NodeJS.Timeout>();
 
   constructor(context: StageContext, events: EventRecorder) {
     this.#context = context;
@@ -75,19 +78,22 @@ export class Reporter {
   /** Writes nothing more. */
   stop(): void {
     this.#stage.stop();
+    for (const timer of this.#stallTimers.values()) clearTimeout(timer);
   }
 
   #isWritten(kind: KindName, key: string, said: Report): boolean {
     const present = this.#context.store.raw(kind, key) as Reported | undefined;
     if (!present || newStatus(kind, said, present)) return false;
     this.#waitingSince.delete(`${kind}/${key}`);
-    return true;
+    // A new leader must set its own timer for a grace period that another process began.
+    return stallsAt(present.status?.conditions) === undefined;
   }
 
   async #write(kind: KindName, key: string, said: Report): Promise<boolean> {
     const present = this.#context.store.raw(kind, key) as Reported | undefined;
     if (!present) return false;
     const status = newStatus(kind, said, present);
+    this.#scheduleStall(kind, key, (status ?? present.status)?.conditions);
     if (!status) {
       this.#waitingSince.delete(`${kind}/${key}`);
       return false;
@@ -108,6 +114,18 @@ export class Reporter {
     this.#announce(kind, present, status.conditions);
     if (said.news) this.#record(kind, present, 'Normal', said.news);
     return true;
+  }
+
+  /** Reports again at the end of a grace period, because no change in the store marks that moment. */
+  #scheduleStall(kind: KindName, key: string, conditions: readonly Condition[] | undefined): void {
+    const id = `${kind}/${key}`;
+    const end = stallsAt(conditions);
+    if (end === undefined || this.#stallTimers.has(id)) return;
+    const reportAgain = (): void => {
+      this.#stallTimers.delete(id);
+      this.#stage.again(kind, key);
+    };
+    this.#stallTimers.set(id, setTimeout(reportAgain, Math.max(0, end - Date.now())).unref());
   }
 
   /** Milliseconds to wait before a report that is only not ready yet is written. */
@@ -172,7 +190,7 @@ function newStatus(
       : verdicts.Programmed;
   const conditions = buildConditions(
     { ...verdicts, Programmed: programmed },
-    { generation, previous, now: new Date() },
+    { generation, previous, now: new Date(), delaysStalled: true },
   );
   const printed = printedLists(kind, { spec: present.spec, status: { ...present.status, ...status } });
   const fields = Object.entries({ ...status, printed }).filter(

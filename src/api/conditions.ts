@@ -3,8 +3,9 @@
  * Argo CD) read out of them. Pure: the time comes from the caller.
  */
 import type { Condition } from './generated/types.ts';
-import { isEndedByPerson } from './reason-lookup.ts';
+import { hasTrait, isEndedByPerson } from './reason-lookup.ts';
 import { type ConditionStatus, type ConditionType, conditionTypes, type Reason } from './reasons.ts';
+import { stallsAt } from './stall-grace.ts';
 
 export type { Condition } from './generated/types.ts';
 export * from './reasons.ts';
@@ -34,6 +35,8 @@ export interface ConditionContext {
   /** The conditions that the object has now. */
   readonly previous: readonly Condition[];
   readonly now: Date;
+  /** Report a new problem as Reconciling during the grace period. The caller must build the conditions again when that period ends. */
+  readonly delaysStalled?: boolean;
 }
 
 /** The longest message that the schema allows. */
@@ -44,7 +47,7 @@ const messageLimit = 1024;
  * (it resolves by itself) or Stalled (a person must act).
  *
  * Ready repeats reason and message of the first of the others that is not True, so that the REASON column is always the cause.
- * `lastTransitionTime` moves only when `status` does.
+ * `lastTransitionTime` moves only when `status` does, or when a grace period starts.
  */
 export function buildConditions(verdicts: Verdicts, context: ConditionContext): readonly Condition[] {
   const cause = [verdicts.Accepted, verdicts.ResolvedRefs, verdicts.Programmed].find(({ status }) => status !== 'True');
@@ -53,8 +56,22 @@ export function buildConditions(verdicts: Verdicts, context: ConditionContext): 
   if (verdicts.PodsElsewhere) built.push(condition('PodsElsewhere', verdicts.PodsElsewhere, context));
   if (verdicts.NodesMirrored) built.push(condition('NodesMirrored', verdicts.NodesMirrored, context));
   if (ready.status === 'True') return built;
-  const extra = isEndedByPerson(ready.reason) ? 'Stalled' : 'Reconciling';
-  return [...built, condition(extra, { ...ready, status: 'True' }, context)];
+  return [...built, progressCondition({ ...ready, status: 'True' }, context)];
+}
+
+/** Reconciling or Stalled. The time of Reconciling stores the start of the grace period, so a restart of the controller does not prolong it. */
+function progressCondition(problem: Verdict, context: ConditionContext): Condition {
+  if (!isEndedByPerson(problem.reason)) return condition('Reconciling', problem, context);
+  const stalled = condition('Stalled', problem, context);
+  if (!context.delaysStalled || hasTrait(problem.reason, 'stallsAtOnce')) return stalled;
+  // An edit starts a new grace period.
+  const previous = context.previous.filter(
+    ({ observedGeneration }) => observedGeneration === stalled.observedGeneration,
+  );
+  if (findCondition(previous, 'Stalled')) return stalled;
+  const end = stallsAt(previous);
+  if (end === undefined) return condition('Reconciling', problem, { ...context, previous: [] });
+  return context.now.getTime() < end ? condition('Reconciling', problem, context) : stalled;
 }
 
 /** Whether two lists are equal except for their times: then there is nothing to write. */

@@ -25,6 +25,8 @@ type Trait =
   | 'needsCure'
   /** A new object has it for a moment, while the objects that it names are being created. */
   | 'starting'
+  /** No change of another object ends it, so the condition Stalled does not wait for the rest of an apply. */
+  | 'stallsAtOnce'
   /** The port of an IP with this reason has been up. */
   | 'portWasUp'
   /** The node is not Ready, but has set up its tunnels. */
@@ -76,6 +78,7 @@ export const reasonEntries = [
     type: 'Accepted',
     status: 'False',
     endedBy: 'person',
+    traits: ['stallsAtOnce'],
     meaning:
       'The spec breaks a rule that the API server did not check, because its CRD is older or validation was off.',
     cure: 'Change the field that the message names.',
@@ -223,6 +226,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
+    traits: ['stallsAtOnce'],
     meaning: 'spec.addresses was added and differs from the address that the IP holds.',
     cure: 'Recreate the IP, with the address that the status shows or with the new one.',
   },
@@ -306,6 +310,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['VpcClaim'],
     endedBy: 'person',
+    traits: ['stallsAtOnce'],
     meaning: 'The names of namespace, claim and entry are too long for the name of a Subnet.',
     cure: 'Choose a shorter name for the claim or the entry.',
   },
@@ -619,6 +624,7 @@ export const reasonEntries = [
     type: 'Programmed',
     status: 'False',
     endedBy: 'person',
+    traits: ['stallsAtOnce'],
     meaning: 'The installed version of OVN or Open vSwitch does not support it.',
     cure: 'Install the version that the message names, or remove the field.',
   },
@@ -736,6 +742,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet', 'VpcClaim'],
     endedBy: 'person',
+    traits: ['stallsAtOnce'],
     meaning:
       'Pods started just before this object and run in another Vpc, and Subnetes does not evict them. The network works for all other pods.',
     cure: 'Recreate the pods that the message names. The label subnetes.io/default-subnet: never on their namespace prevents a repetition.',

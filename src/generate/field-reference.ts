@@ -1,6 +1,7 @@
 /** JSON Schema → Markdown: the pages of the API reference. They are an index, one page for each kind, the formats and the reasons. */
 import { group, version } from '../api/group.ts';
 import { conditionTypes, type ReasonEntry, reasonEntries } from '../api/reasons.ts';
+import { STALL_GRACE_SECONDS } from '../api/stall-grace.ts';
 import type { KindSchema } from './json-schema.ts';
 import { type Definitions, formatNames, kindPage } from './kind-page.ts';
 import { table } from './markdown-table.ts';
@@ -53,6 +54,7 @@ function reasonsPage(): readonly string[] {
     '# Conditions and reasons',
     'Objects report their state in the conditions Accepted, ResolvedRefs, Programmed and Ready. The status True is good. If one of the first three conditions is not True, Ready repeats the reason and the message of the first such condition.',
     'An object that is not Ready has one more condition. Reconciling means that the problem ends by itself. Stalled means that a person must act.',
+    `Most problems count as Reconciling for their first ${STALL_GRACE_SECONDS} seconds, because a tool may still be applying the object that ends them.`,
     ...conditionTypes.flatMap((type) => {
       const rows = entries
         .filter((entry) => entry.type === type)

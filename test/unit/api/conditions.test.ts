@@ -81,6 +81,48 @@ describe('conditions', () => {
     assert.equal(build({ ...good, Ready: { status: 'True', reason: 'Exhausted', message: '' } }).length, 4);
   });
 
+  describe('with a grace period before Stalled', () => {
+    const missing: Verdicts = { ...good, ResolvedRefs: { status: 'False', reason: 'RefNotFound', message: '' } };
+    const conflicting: Verdicts = { ...good, Accepted: overlap };
+    /** The type of the last condition after each of several reports. */
+    function history(...reports: readonly (readonly [seconds: number, verdicts: Verdicts, generation?: number])[]) {
+      let previous: readonly Condition[] = [];
+      return reports
+        .map(([seconds, verdicts, generation = 1]) => {
+          const now = new Date(later.getTime() + seconds * 1000);
+          previous = buildConditions(verdicts, { generation, previous, now, delaysStalled: true });
+          return previous.at(-1)?.type;
+        })
+        .join(' ');
+    }
+
+    it('stall after 30 seconds, even if the reason changes meanwhile, and stay Stalled', () => {
+      assert.equal(
+        history([0, missing], [29, conflicting], [30, missing], [31, conflicting]),
+        'Reconciling Reconciling Stalled Stalled',
+      );
+    });
+
+    it('start again with an edit', () => {
+      assert.equal(
+        history([0, missing], [20, missing, 2], [49, missing, 2], [50, missing, 2], [51, missing, 3]),
+        'Reconciling Reconciling Reconciling Stalled Reconciling',
+      );
+    });
+
+    it('do not count the time in which the object waited for nodes', () => {
+      const waiting: Verdicts = { ...good, Ready: { status: 'False', reason: 'NodesPending', message: '' } };
+      assert.equal(
+        history([0, waiting], [100, missing], [129, missing], [130, missing]),
+        'Reconciling Reconciling Reconciling Stalled',
+      );
+    });
+
+    it('stall at once if no other object can end the problem', () => {
+      assert.equal(history([0, { ...good, Accepted: { ...overlap, reason: 'Invalid' } }]), 'Stalled');
+    });
+  });
+
   it('move the transition time with the status and not with reason, message or generation', () => {
     const before = build(good);
     const same = build({ ...good, Ready: { status: 'True', reason: 'Exhausted', message: 'full' } }, before, later, 4);
