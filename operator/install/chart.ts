@@ -245,6 +245,9 @@ ${objects('Kernel')}{{- end }}
  * The objects that only the user can fill in. While the cluster does not serve the kind NetworkConfig, a Job creates the object (config-job.ts),
  * with the marks by which the next upgrade adopts it. Helm knows single kinds, such as Deployment, only when it has asked a cluster. Without one it
  * prints the object itself. Helm 3 adopts a custom resource without changing it, so the Job also runs while the object differs from the values.
+ *
+ * Argo CD must get the same objects before and after its first sync, although it passes the cluster's kinds to `helm template`. That command adds them
+ * to Helm's built-in list, which the chart recognises by extensions/v1beta1: no cluster has served that version since Kubernetes 1.22.
  */
 const network = (): string => `{{- with .Values.apiServer }}
 {{- if .host }}
@@ -270,7 +273,8 @@ data:
 {{- $metadata := dict "name" "${defaultName}" "labels" $labels "annotations" $annotations }}
 {{- $config := dict "apiVersion" "${apiVersion}" "kind" "NetworkConfig" "metadata" $metadata "spec" $spec }}
 {{- $served := .Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig" }}
-{{- $first := and (.Capabilities.APIVersions.Has "apps/v1/Deployment") (not $served) }}
+{{- $onlyRenders := .Capabilities.APIVersions.Has "extensions/v1beta1" }}
+{{- $first := and (.Capabilities.APIVersions.Has "apps/v1/Deployment") (not $onlyRenders) (not $served) }}
 {{- $differs := false }}
 {{- if $served }}
 {{- with (lookup "${apiVersion}" "NetworkConfig" "" "${defaultName}").spec }}

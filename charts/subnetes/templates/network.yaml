@@ -23,7 +23,8 @@ data:
 {{- $metadata := dict "name" "default" "labels" $labels "annotations" $annotations }}
 {{- $config := dict "apiVersion" "subnetes.io/v1alpha1" "kind" "NetworkConfig" "metadata" $metadata "spec" $spec }}
 {{- $served := .Capabilities.APIVersions.Has "subnetes.io/v1alpha1/NetworkConfig" }}
-{{- $first := and (.Capabilities.APIVersions.Has "apps/v1/Deployment") (not $served) }}
+{{- $onlyRenders := .Capabilities.APIVersions.Has "extensions/v1beta1" }}
+{{- $first := and (.Capabilities.APIVersions.Has "apps/v1/Deployment") (not $onlyRenders) (not $served) }}
 {{- $differs := false }}
 {{- if $served }}
 {{- with (lookup "subnetes.io/v1alpha1" "NetworkConfig" "" "default").spec }}

@@ -229,15 +229,15 @@ describe('the Helm chart', function () {
     }
   });
 
-  it('has no hook, which would run only after pods that wait for it', async () => {
+  it('gives Argo CD the NetworkConfig in every sync, and no hook, which would run only after pods that wait for it', async () => {
     const file = await valuesFile({ networkConfig });
     // Argo CD names the kinds that the cluster serves.
     const known = ['apps/v1/Deployment', 'subnetes.io/v1alpha1/NetworkConfig'];
-    for (const [count, kind] of ['NetworkConfig', 'Job', 'NetworkConfig'].entries()) {
+    for (const count of [0, 1, 2]) {
       const served = known.slice(0, count).flatMap((name) => ['--api-versions', name]);
       const text = await helm('template', 'subnetes', chart, '--values', file, ...served);
       assert.doesNotMatch(text, /helm\.sh\/hook/);
-      assert.deepEqual(text.match(/^kind: (Job|NetworkConfig)$/gm), [`kind: ${kind}`]);
+      assert.deepEqual(text.match(/^kind: (Job|NetworkConfig)$/gm), ['kind: NetworkConfig']);
     }
   });
 
