@@ -1,5 +1,6 @@
 /** Adds finalizers to objects that are in use, and deletes the IPs of pods that are gone. Works with and without kube-controller-manager. */
 
+import { excludeFromBackupLabel } from '../../src/allocation/backup-exclusion.ts';
 import {
   gatewayStep,
   type IPStep,
@@ -108,11 +109,11 @@ export class Finalizers {
     }
   }
 
-  /** Makes an IP that the controller created a user's own, by removing the controller's marks. */
+  /** Makes an IP that the controller created a user's own, by removing the controller's marks. A backup tool could not restore an IP that still had them. */
   #handOver(key: string): Promise<unknown> {
     return patchAt(this.#context, 'IP', key, {
-      metadata: { labels: { [labels.managedBy]: null }, ownerReferences: null },
-      spec: { target: { uid: null } },
+      metadata: { labels: { [labels.managedBy]: null, [excludeFromBackupLabel]: null }, ownerReferences: null },
+      spec: { target: { uid: null }, node: null, attachment: null },
     });
   }
 

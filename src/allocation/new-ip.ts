@@ -17,6 +17,7 @@ import { keepsAddress } from '../topology/addressing/stateful-sets.ts';
 import { permission } from '../topology/addressing/subnet-selection.ts';
 import type { SubnetNetwork } from '../topology/addressing/subnets.ts';
 import { machineOf } from '../topology/addressing/virtual-machines.ts';
+import { recreatedIPLabels } from './backup-exclusion.ts';
 import type { InterfaceNeed } from './need.ts';
 
 /** Where an interface of a pod is, and its addresses. */
@@ -88,7 +89,7 @@ export function newIP(
   const metadata = {
     name,
     namespace,
-    labels: { [labels.managedBy]: 'controller' },
+    labels: keeper ? { [labels.managedBy]: 'controller' } : recreatedIPLabels,
     ...(preferred !== network.name && { annotations: { [overflowAnnotation]: preferred } }),
     finalizers: [inUseFinalizer],
     ownerReferences: [keeper ? ownerReferenceOf(keeper) : { apiVersion: 'v1', kind: 'Pod', name: pod.meta.name, uid }],
@@ -127,7 +128,7 @@ export function newGatewayIP(
     metadata: {
       name,
       namespace: systemNamespace,
-      labels: { [labels.managedBy]: 'controller' },
+      labels: recreatedIPLabels,
       finalizers: [inUseFinalizer],
       ownerReferences: [{ apiVersion, kind: 'Gateway', name: meta.name, uid: meta.uid }],
     },
@@ -168,7 +169,7 @@ export function newServiceIP(
     // The same request gives the same name, so it is never created twice.
     name: `service-${name}-${nameHash(uid, subnet, address ?? '')}`,
     namespace,
-    labels: { [labels.managedBy]: 'controller' },
+    labels: recreatedIPLabels,
     ownerReferences: [{ apiVersion: 'v1', kind: 'Service', name, uid }],
   };
   const spec = {

@@ -2,7 +2,9 @@
  * Creates the IP object that holds the addresses of a Vpc's router on a physical network. The allocator gives it its
  * addresses.
  */
-import { apiVersion, labels, systemNamespace } from '../../../src/api/index.ts';
+
+import { recreatedIPLabels } from '../../../src/allocation/backup-exclusion.ts';
+import { apiVersion, systemNamespace } from '../../../src/api/index.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { needsRouterIp, routerIp } from '../../../src/topology/addressing/physical-subnets.ts';
@@ -41,7 +43,7 @@ export class RouterAddresses {
     const metadata = {
       name: ipName,
       namespace: systemNamespace,
-      labels: { [labels.managedBy]: 'controller' },
+      labels: recreatedIPLabels,
       ownerReferences: [{ apiVersion, kind: 'Subnet', name, uid: subnet.meta.uid }],
     };
     try {

@@ -176,7 +176,8 @@ describe('release', function () {
     await bed.deletePod('sticky-0');
     await bed.condition('ips', keyOf(ip), 'Ready', 'True', 'Reserved');
     const kept = bed.get('ips', keyOf(ip));
-    assert.equal(kept?.metadata.labels?.['subnetes.io/managed-by'], undefined);
+    assert.equal(ip.metadata.labels?.['velero.io/exclude-from-backup'], 'true');
+    assert.deepEqual([kept?.metadata.labels, kept?.spec?.node], [undefined, undefined]);
     assert.ok(kept && !('ownerReferences' in kept.metadata));
     const next = await bed.createPod('sticky-0', { node: 'n2' });
     const bound = await bed.until('the next pod has it', () => {
