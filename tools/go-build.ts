@@ -20,6 +20,10 @@ export interface GoModule {
   readonly patience?: string;
   /** Values that the linker sets: variable with its import path → text. */
   readonly variables?: Readonly<Record<string, string>>;
+  /** The module's own Go files, relative to its folder; main.go when absent. */
+  readonly ownSources?: readonly string[];
+  /** Compile without optimization and inlining. That shortens the build of large programs whose speed does not matter. */
+  readonly unoptimized?: boolean;
 }
 
 /** A program that a {@link GoModule} can build. */
@@ -45,10 +49,10 @@ const progressInterval = 15_000;
 
 /**
  * What makes the compiler faster and leaves the programs as they are. The linker drops debugging information anyway, and the compiler
- * needs a fifth less time if it does not write it and collects its garbage less often. Every module is built with the same flags, so
+ * needs a fifth less time if it does not write it and collects its garbage less often. Every optimized module is built with the same flags, so
  * that packages of the same version are compiled once for all of them.
  */
-const fast = { flags: ['-gcflags=all=-dwarf=false'], env: { GOGC: '400' } } as const;
+const fast = { compilerFlags: '-dwarf=false', env: { GOGC: '400' } } as const;
 
 /**
  * Paths of programs, in their order. Those that the user's cache folder lacks are built together, so that the packages they share are
@@ -88,8 +92,8 @@ export async function isBuilt(module: GoModule, name: string): Promise<boolean> 
   return exists(join(await cacheFolder(module), name));
 }
 
-async function cacheFolder({ folder, cache }: GoModule): Promise<string> {
-  const sources = await Promise.all(['go.mod', 'go.sum', 'main.go'].map((file) => readIfThere(join(folder, file))));
+async function cacheFolder({ folder, cache, ownSources = ['main.go'] }: GoModule): Promise<string> {
+  const sources = await Promise.all(['go.mod', 'go.sum', ...ownSources].map((file) => readIfThere(join(folder, file))));
   const key = createHash('sha256')
     .update(sources.filter((text) => text !== '').join('\0'))
     .digest('hex')
@@ -98,7 +102,7 @@ async function cacheFolder({ folder, cache }: GoModule): Promise<string> {
 }
 
 async function build(
-  { folder: module, version, variables = {}, patience }: GoModule,
+  { folder: module, version, variables = {}, patience, unoptimized }: GoModule,
   programs: readonly GoProgram[],
   folder: string,
   log: (line: string) => void,
@@ -114,7 +118,8 @@ async function build(
       'go',
       [
         ...(programs[0]?.kind === 'tests' ? ['test', '-c', '-vet=off'] : ['build']),
-        ...['-v', '-trimpath', '-buildvcs=false', `-ldflags=-s -w${set.join('')}`, ...fast.flags],
+        ...['-v', '-trimpath', '-buildvcs=false', `-ldflags=-s -w${set.join('')}`],
+        `-gcflags=all=${fast.compilerFlags}${unoptimized ? ' -N -l' : ''}`,
         ...['-o', `${scratch}/`, ...programs.map(({ source }) => source)],
       ],
       {

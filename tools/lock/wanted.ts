@@ -154,8 +154,8 @@ export const condaSets = {
   kubernetes: ['kubernetes-server>=1.32', 'kubernetes-node', 'kubernetes-client'],
   kubeadm: ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmRelease}`),
   helm: ['kubernetes-helm>=4,<5'],
-  argocd: ['argocd-cli>=3,<4'],
   talos: ['talosctl>=1.12,<1.14'],
+  argocd: ['argocd-cli>=3,<4', 'redis-server'],
   // Older ones ask for EndpointSlices in a version that Kubernetes has removed.
   coredns: ['coredns>=1.8.4'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;

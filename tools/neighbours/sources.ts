@@ -11,7 +11,7 @@ import type { CondaSetName } from '../lock/wanted.ts';
 /** Returns the folder that holds a project's programs, and fetches or compiles them first if they are missing. */
 export type ProgramSource = (log: (line: string) => void) => Promise<string>;
 
-const moduleFolder = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+const moduleFolder = fileURLToPath(new URL('go', import.meta.url));
 
 /** Programs of a set in tools/lock/wanted.ts, in the versions that inputs.lock records. */
 export const fromConda =
@@ -23,29 +23,26 @@ export const fromConda =
     return folder;
   };
 
-/** A Go module in a folder beside this file, whose go.mod and go.sum pin a project. */
-export interface PinnedModule extends Pick<GoModule, 'patience' | 'variables'> {
-  /** Name of the folder. */
-  readonly name: string;
-  /** Path of the project's own module, whose version is printed. */
-  readonly project: string;
-  readonly programs: readonly GoProgram[];
-}
-
-/** Programs that are compiled with the flags of all our Go builds, so that they share Go's build cache. */
+/** Programs that are compiled from the module in the folder "go". `project` is the path of the project's own module. */
 export const fromGoModule =
-  ({ name, project, programs, ...options }: PinnedModule): ProgramSource =>
+  (project: string, programs: readonly GoProgram[]): ProgramSource =>
   async (log) => {
-    const folder = moduleFolder(name);
-    const version = await pinnedVersion(folder, project);
-    const [first] = await goPrograms({ ...options, folder, cache: `neighbours/${name}`, version }, programs, log);
-    if (first === undefined) throw new Error(`tools/neighbours/${name} names no program`);
+    const module: GoModule = {
+      folder: moduleFolder,
+      cache: 'neighbours',
+      version: await pinnedVersion(moduleFolder, project),
+      patience: 'some minutes',
+      ownSources: ['cert-manager-webhook/main.go', 'velero-folder-store/main.go'],
+      unoptimized: true,
+    };
+    const [first] = await goPrograms(module, programs, log);
+    if (first === undefined) throw new Error(`no program of ${project} is named`);
     return dirname(first);
   };
 
-/** The read-only source folder of a module that the go.mod in the folder `name` pins, for the project's CRDs and manifests. */
-export async function moduleSources(name: string, project: string): Promise<string> {
-  const options = { cwd: moduleFolder(name), env: { GOFLAGS: '' }, timeout: 600_000 };
+/** The read-only source folder of a compiled project, for its CRDs and manifests. */
+export async function moduleSources(project: string): Promise<string> {
+  const options = { cwd: moduleFolder, env: { GOFLAGS: '' }, timeout: 600_000 };
   const { stdout } = await run('go', ['mod', 'download', '-json', project], options);
   return (JSON.parse(stdout) as { readonly Dir: string }).Dir;
 }
