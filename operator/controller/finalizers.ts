@@ -75,6 +75,7 @@ export class Finalizers {
 
   async #endIP(key: string, step: IPStep): Promise<void> {
     if (step === 'adopt') await this.#adopt(key);
+    else if (step === 'orphan') await patchAt(this.#context, 'IP', key, { metadata: { ownerReferences: null } });
     else if (step === 'unbind')
       await patchAt(
         this.#context,

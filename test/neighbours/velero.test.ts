@@ -59,12 +59,15 @@ describe('tenants that Velero restores', function () {
         '-p',
         '{"spec":{"reclaimPolicy":"Retain"}}',
       );
+    await velero.until(30, async () => {
+      for (const { metadata } of await keptIPs()) assert.equal(metadata.ownerReferences, undefined);
+    });
     await cluster.deletePod('kept', 'store');
     await velero.until(30, async () => {
       const ips = await keptIPs();
       assert.equal(ips.length, 2);
       for (const { metadata } of ips)
-        assert.deepEqual([metadata.ownerReferences, metadata.deletionTimestamp], [undefined, undefined]);
+        assert.deepEqual([metadata.labels, metadata.deletionTimestamp], [undefined, undefined]);
     });
     return ipv4;
   }

@@ -10,6 +10,8 @@ import { type ResourceFacts, resourceFacts } from '../resource-facts.ts';
 export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   /** Whether the controller created it for one pod or Gateway. */
   readonly made: boolean;
+  /** A user set `reclaimPolicy: Retain`, but the pod is still the owner, so the garbage collector would delete the IP with the pod. */
+  readonly retainedButOwned?: true;
   /** Addresses that the status holds, by family. */
   readonly held: { readonly ipv4?: string; readonly ipv6?: string; readonly mac?: string };
   /** Its own labels; absent when it has none but ours. */
@@ -48,6 +50,8 @@ export function ipFacts(ip: IP): IPFacts {
   const made = ours && spec.target?.uid !== undefined;
   const keptFor = ours && !made ? keeperOf(metadata) : undefined;
   const ownerless = ours && !made && isRetained(spec) && (metadata.ownerReferences ?? []).length === 0;
+  const retainedButOwned =
+    made && spec.reclaimPolicy === 'Retain' && metadata.ownerReferences?.some(({ kind }) => kind === 'Pod');
   const uid = made ? spec.target?.uid : status?.uid;
   const node = made ? spec.node : status?.node;
   const attachment = made ? spec.attachment : status?.attachment;
@@ -68,6 +72,7 @@ export function ipFacts(ip: IP): IPFacts {
     ...(findCondition(status?.conditions, 'ResolvedRefs')?.status === 'False' ? { unresolved: true as const } : {}),
     ...(keptFor ? { keptFor } : {}),
     ...backupFacts(metadata),
+    ...(retainedButOwned ? { retainedButOwned } : {}),
     ...(ownerless ? { ownerless } : {}),
     ...(metadata.annotations?.[overflowAnnotation] === undefined ? {} : { overflowed: true as const }),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),

@@ -172,6 +172,10 @@ describe('release', function () {
       '-p',
       '{"spec":{"reclaimPolicy":"Retain"}}',
     );
+    await bed.until(
+      'the garbage collector would spare the IP',
+      () => !('ownerReferences' in bed.get('ips', keyOf(ip))!.metadata) || undefined,
+    );
     await bed.unbind(portOf(ip));
     await bed.deletePod('sticky-0');
     await bed.condition('ips', keyOf(ip), 'Ready', 'True', 'Reserved');
