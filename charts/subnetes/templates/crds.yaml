@@ -5533,10 +5533,10 @@ spec:
                 - rule: "!has(oldSelf.mac) || (has(self.mac) && (self.mac == oldSelf.mac || (has(self.target) && self.target.kind == 'VirtualMachine')))"
                   fieldPath: .mac
                   message: "can be added but not changed or removed: create another IP with the other MAC address"
-                - rule: "!has(oldSelf.node) || (has(self.node) && self.node == oldSelf.node)"
+                - rule: "!has(oldSelf.node) || (has(self.node) ? self.node == oldSelf.node : has(self.target) && !has(self.target.uid))"
                   fieldPath: .node
                   message: "can't be changed: it is the pod's node, and only the controller writes it"
-                - rule: "!has(oldSelf.attachment) || (has(self.attachment) && self.attachment == oldSelf.attachment)"
+                - rule: "!has(oldSelf.attachment) || (has(self.attachment) ? self.attachment == oldSelf.attachment : has(self.target) && !has(self.target.uid))"
                   fieldPath: .attachment
                   message: "can't be changed: only the controller writes it, when it creates the IP of a pod"
                 - rule: "!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))"
