@@ -5,6 +5,7 @@ import { validateOnce, warn } from '../constructs/synthesis.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { type AppFinding, modelOf } from './app-model.ts';
 import { dnsFindings } from './dns-findings.ts';
+import { egressFindings } from './egress-findings.ts';
 import { equalNameFindings, lintFindings } from './lint-findings.ts';
 import { checkOptions, listOf } from './options.ts';
 import { ruleFindings } from './rule-findings.ts';
@@ -76,6 +77,11 @@ function findingsOf(app: IConstruct): readonly AppFinding[] {
   if (!passes(equalNameFindings(model))) return found;
   const { findings, simulation } = lintFindings(model, existing);
   if (!passes(findings) || model.refused.some(({ construct }) => construct?.node.validate().length)) return found;
-  passes([...workloadFindings(model, simulation), ...ruleFindings(model, simulation), ...dnsFindings(model)]);
+  passes([
+    ...workloadFindings(model, simulation),
+    ...ruleFindings(model, simulation),
+    ...egressFindings(model, simulation),
+    ...dnsFindings(model),
+  ]);
   return found;
 }

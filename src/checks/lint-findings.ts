@@ -9,6 +9,7 @@ import { equal } from '../store/equal.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { type AppFinding, type AppModel, documentOf } from './app-model.ts';
 import type { AppObject } from './app-objects.ts';
+import { externalUse } from './assumed-network.ts';
 
 /** Codes of `lint` that a check of the App replaces. */
 const replaced: ReadonlySet<string> = new Set(['Duplicate', 'IdenticalCopy']);
@@ -31,7 +32,11 @@ export function lintFindings(
     // In a conflict with an object of the cluster, the preview may refuse either of the two.
     const construct: IConstruct | undefined = own ?? (other === undefined ? undefined : constructs.get(other));
     if (!construct) return [];
-    const message = `${finding.object}: ${finding.message}`;
+    const external = own && `Subnet/${externalUse(entries[place.line]!.object)?.subnet}`;
+    const isAssumed = code === 'Overlap' && assumed.some((each) => nameOf(each) === external);
+    const message = isAssumed
+      ? `${finding.object}: the addresses that this App names in ${external} overlap a range of the Vpc or its peers. Give Gateways and floating addresses only addresses of the external network.`
+      : `${finding.object}: ${finding.message}`;
     if (code === 'RefNotFound' && other !== undefined) {
       if (existing.has(other)) return [];
       const advice = `If the cluster already has it, call enableChecks(app, { existing: ['${other}'] }).`;

@@ -1,5 +1,5 @@
 /** Ingress rules of SecurityGroups that cannot have the effect that their author expects. */
-import type { SecurityGroupRule } from '../api/index.ts';
+import type { SecurityGroupPort, SecurityGroupRule } from '../api/index.ts';
 import { nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import type { ServiceSpec } from '../manifests/server/service.ts';
@@ -8,7 +8,7 @@ import type { Simulation } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { AppFinding, AppModel } from './app-model.ts';
 import { namespaceOf } from './app-objects.ts';
-import { endOf, obstaclesBetween, type PlacedPod, placeOf, selectedPods, type Traffic } from './routes.ts';
+import { endOf, obstaclesBetween, type PlacedPod, placeOf, selectedPods } from './routes.ts';
 
 type RuleFinding = Omit<AppFinding, 'construct'>;
 
@@ -41,7 +41,7 @@ function membersOf({ world }: Simulation, namespace: string, name: string): read
 function* blockedRules(simulation: Simulation, object: ManifestObject): Iterable<RuleFinding> {
   const own = namespaceOf(object);
   const servers = membersOf(simulation, own, object.metadata.name);
-  for (const { peers = [], ports = [{ protocol: 'TCP' as const, port: 1 }] } of rulesOf(object))
+  for (const { peers = [], ports = [{ protocol: 'TCP' as const }] } of rulesOf(object))
     for (const { group, namespace = own } of peers) {
       const clients = group === undefined ? [] : membersOf(simulation, namespace, group);
       const causes = clients.flatMap((client) =>
@@ -57,14 +57,18 @@ function whyBlocked(
   simulation: Simulation,
   client: PlacedPod,
   server: PlacedPod,
-  traffic: Traffic,
+  traffic: SecurityGroupPort,
 ): string | undefined {
+  // One probe cannot stand for a rule with many ports if the Subnet admits only some ports.
+  const { allowFrom = [] } = simulation.world.get('Subnet', server.subnet)!.spec.isolation;
+  const isConclusive =
+    (traffic.port !== undefined && traffic.endPort === undefined) || allowFrom.every(({ ports }) => !ports);
   let why = `the Subnets ${client.subnet} and ${server.subnet} have no address family in common. Give both a range of the same family.`;
   for (const address of client.addresses) {
     const to = endOf(server, familyOf(address));
     if (!to) continue;
     const obstacles = obstaclesBetween(simulation, { address, pod: client }, to, traffic);
-    const obstacle = obstacles.find(({ at }) => at === 'route' || at === 'subnet');
+    const obstacle = obstacles.find(({ at }) => at === 'route' || (at === 'subnet' && isConclusive));
     if (!obstacle) return undefined;
     const advice =
       obstacle.at === 'route'

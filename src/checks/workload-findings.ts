@@ -6,7 +6,7 @@ import type { Simulation } from '../preview/simulation.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { candidates, servingNamespace } from '../topology/addressing/subnet-selection.ts';
 import { type AppFinding, type AppModel, type TierModel, workloadNamed } from './app-model.ts';
-import { namespaceOf, type Workload } from './app-objects.ts';
+import { type AppObject, namespaceOf, podTemplateOf, type Workload } from './app-objects.ts';
 import { placeOf } from './routes.ts';
 
 export function workloadFindings(model: AppModel, simulation: Simulation): readonly AppFinding[] {
@@ -17,6 +17,7 @@ export function workloadFindings(model: AppModel, simulation: Simulation): reado
       const own = tiers.get(workload.namespace);
       return own ? tierMembership(simulation, workload, own) : withoutSubnet(simulation, workload);
     }),
+    ...model.objects.flatMap((entry) => onHostNetwork(entry, tiers.get(namespaceOf(entry.object)) ?? [])),
     ...emptySelectors(model),
     ...model.tiers.flatMap((tier) => wrongTargets(tier, model.workloads.get(tier.namespace) ?? [])),
   ];
@@ -50,6 +51,14 @@ function tierMembership(
   if (hasOwnSubnet(simulation, workload)) return [];
   const message = `No tier selects ${podsText(workload)}, so they would never start. Add the workload to a tier, or add a tier with pods: 'others'.`;
   return [{ construct, severity: 'error', code: 'PodWithoutSubnet', message }];
+}
+
+function onHostNetwork({ object, construct }: AppObject, tiers: readonly TierModel[]): readonly AppFinding[] {
+  const { metadata, spec } = podTemplateOf(object) ?? {};
+  const tier = spec?.hostNetwork ? tiers.find(({ selector }) => selects(selector, metadata?.labels ?? {})) : undefined;
+  if (!construct || !tier) return [];
+  const message = `The pods of ${nameOf(object)} use the node's network, so nothing of tier ${tier.construct.node.path} applies to them. Remove hostNetwork.`;
+  return [{ construct, severity: 'warning', code: 'HostNetwork', message }];
 }
 
 function withoutSubnet(simulation: Simulation, workload: Workload): readonly AppFinding[] {

@@ -89,7 +89,7 @@ function routeVerdict(simulation: Simulation, from: End, to: End): Verdict {
 
 /** The path that a pod's packets take to a host outside. */
 export const pathTo = ({ egressPaths }: PlacedPod, address: string): EgressPath =>
-  egressPaths.find(({ destinations, waiting }) => !waiting && (!destinations || isIn(destinations, address)))!;
+  egressPaths.find(({ destinations }) => !destinations || isIn(destinations, address))!;
 
 /** Whether a pod has a route to a host outside, whatever policies say. */
 export function outbound({ world }: Simulation, pod: PlacedPod, address: string): Verdict {

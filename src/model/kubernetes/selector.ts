@@ -41,7 +41,8 @@ export function selects(selector: LabelSelector | undefined, labels: Readonly<Re
           return label === undefined;
         default:
           // An operator that this version does not know: select nothing rather than everything.
-          return operator satisfies never;
+          operator satisfies never;
+          return false;
       }
     })
   );

@@ -5,7 +5,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
 import { Subnet, Vpc } from '../../../src/constructs/index.ts';
-import { ClaimedNetwork, enableChecks, ignoreFinding, Network, Peer, Port } from '../../../src/patterns/index.ts';
+import {
+  ClaimedNetwork,
+  ExternalNetwork,
+  enableChecks,
+  ignoreFinding,
+  Network,
+  Peer,
+  Port,
+} from '../../../src/patterns/index.ts';
 import { campus, newChart, synthesize, threeTiers, workload } from '../../support/patterns/apps.ts';
 
 type Mistakes = Record<string, [(tenant: ReturnType<typeof threeTiers>) => unknown, RegExp]>;
@@ -65,6 +73,14 @@ const errors: Mistakes = {
     ({ chart }) => workload(chart, 'shop/db', { tier: 'web' }, 'StatefulSet'),
     /\(TargetInOtherTier\)/,
   ],
+  'an unknown operator': [
+    ({ shop }) => shop.addTier('a', { pods: { matchExpressions: [{ key: 'a', operator: 'in' as never }] } }),
+    /matchExpressions\[0\]\.operator/,
+  ],
+  'a floating address inside a tier': [
+    ({ db }) => db.addFloatingAddress('db-0', db.cidrs[0]!.replace('0/24', '9')),
+    /only addresses of the external network/,
+  ],
   'port 0': [() => Port.tcp(0), /1 to 65535/],
   'no port': [({ db }) => db.connections.allowFrom(Peer.any(), []), /needs a port/],
   'an undefined peer': [({ db }) => db.connections.allowFrom(undefined as never, Port.icmp()), /takes a tier/],
@@ -109,6 +125,21 @@ const errors: Mistakes = {
 };
 
 const warnings: Mistakes = {
+  "a workload on the node's network": [
+    ({ chart }) =>
+      workload(chart, 'shop/x', { tier: 'web' }).addJsonPatch(JsonPatch.add('/spec/template/spec/hostNetwork', true)),
+    /\(HostNetwork\)/,
+  ],
+  'a Gateway of another family': [
+    ({ chart }) => {
+      enableChecks(chart, { existing: ['ProviderNetwork/lan'] });
+      const lan = new Subnet(chart, 'lan', {
+        spec: { type: 'External', physical: { providerNetwork: 'lan' }, cidrs: [cidr], gateways: ['10.30.0.1'] },
+      });
+      threeTiers(chart, 'b', { cidr: 'fd00:1::/48', gateway: ExternalNetwork.fromSubnet(lan) });
+    },
+    /\(NoCommonFamily\)/,
+  ],
   'a tier that selects no workload': [
     ({ chart }) => workload(chart, 'shop/web', { tier: 'web' }),
     /api\/SecurityGroup\] .*\(NoMatchingPods\)/,
@@ -145,6 +176,14 @@ describe('the synthesis of an App with patterns', () => {
       enableChecks(tenant.chart, { strict: true });
       assert.throws(() => synthesize(tenant.chart), message);
     });
+
+  it('accepts a rule of which a private Subnet admits a part', () => {
+    const { chart, web, api } = threeTiers();
+    api.connections.allowFrom(web, Port.allTraffic());
+    const allowFrom = [{ subnet: web.subnetName, ports: [{ protocol: 'TCP', port: 8080 }] }];
+    api.subnet.addJsonPatch(JsonPatch.add('/spec/isolation', { mode: 'Private', allowFrom }));
+    assert.deepEqual(synthesize(chart).warnings, []);
+  });
 
   it('ignores a finding only in the given construct', () => {
     const { chart, db } = threeTiers();
