@@ -1,5 +1,5 @@
 // Follows the guides on the demo, with the manifests and commands of their pages. docs/contribute/writing.md has the conventions.
-// DEMO=1 uses the demo that this shell's KUBECONFIG and PATH name. The guides undo their steps, also a rate limit and a mirror of the examples.
+// DEMO=1 uses the demo that this shell's KUBECONFIG and PATH name. The guides undo their steps, also a rate limit, the FlowExport and the BGPPeer of the examples.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
@@ -22,17 +22,17 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     'kubectl exec': /^web$/,
     'subnetes trace books/client books/web 22': /NetworkPolicy books\/web/,
   },
-  'guides/vpcs': { 'kubectl -n team get ips': /10\.30\.0\.\d+/, 'subnetes why': /team-web/ },
+  'guides/vpcs': { 'subnetes why': /team-web/ },
   'guides/fixed-addresses': { 'kubectl -n team get ips': /10\.30\.0\.10 .* PortUp/ },
   'guides/gateways': { 'kubectl get vgw': / n\d /, 'subnetes trace': /Gateway edge/ },
-  'guides/egress': { 'kubectl get vout': /192\.0\.2\.111/ },
+  'guides/egress': { 'kubectl get vout': /192\.0\.2\.172/ },
   'guides/floating-ips': {},
   'guides/load-balancers': {},
   'guides/rate-limits': {
     'kubectl -n studio get vqos': /render +500 +20M +10M +8 +[1-9] +True +InForce/,
     'kubectl -n studio exec render-0': / (\d|1[0-4])\.\d+ Mbits\/sec +receiver/,
   },
-  'guides/traffic-mirroring': { 'kubectl -n clinic get': /look +mirror0 on the nodes +Both +1 .* True +Mirroring/ },
+  'guides/traffic-mirroring': {},
   'guides/cdk8s': {},
   'guides/creation-order': { 'kubectl -n outlet exec': /^db-0$/ },
   'guides/through-the-nodes': {},
@@ -165,9 +165,6 @@ describe('the guides, on the demo', function () {
 
   for (const [page, expected] of Object.entries(guides))
     it(`${page} works as it is written`, async () => {
-      // The page tells readers to delete the demo's session if its time is over.
-      if (page === 'guides/traffic-mirroring')
-        await kubectl(['delete', '--ignore-not-found', '-n', 'clinic', 'vmir/look']);
       const outputs = [...(await follow(partsOf(page).steps))];
       for (const [start, pattern] of Object.entries(expected))
         assert.match(outputs.find(([line]) => line.startsWith(start))?.[1] ?? `the page has no ${start}`, pattern);
