@@ -123,12 +123,9 @@ export function structural(schema: JsonSchema, path: string): Json {
   return out;
 }
 
-/** For `const: true`: an enum would make the API server answer `Unsupported value: false: supported values: "true"`. */
-const onlyTrue: CelRule = { rule: 'self', message: 'can only be true: remove the field instead of writing false' };
-
 /** The CEL rules of a place in the schema. */
 export function serverRules(schema: JsonSchema): readonly CelRule[] {
-  return [...(schema.const === true ? [onlyTrue] : []), ...(schema['x-kubernetes-validations'] ?? [])];
+  return schema['x-kubernetes-validations'] ?? [];
 }
 
 function arrayKeywords(schema: JsonSchema, path: string, out: Record<string, Json>): void {

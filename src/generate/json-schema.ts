@@ -52,7 +52,6 @@ export interface JsonSchema {
   readonly format?: string;
   readonly default?: Json;
   readonly enum?: readonly Json[];
-  readonly const?: Json;
   readonly pattern?: string;
   readonly minLength?: number;
   readonly maxLength?: number;
@@ -94,7 +93,7 @@ const besideReference = new Set(['$ref', 'description', 'default', 'x-kubernetes
 /** Every keyword the generators understand; any other is a mistake in a source, not something to drop in silence. */
 const known = new Set([
   ...besideReference,
-  ...['$schema', '$defs', 'title', 'type', 'format', 'enum', 'const', 'pattern', 'minLength', 'maxLength'],
+  ...['$schema', '$defs', 'title', 'type', 'format', 'enum', 'pattern', 'minLength', 'maxLength'],
   ...['minimum', 'maximum', 'items', 'minItems', 'maxItems', 'uniqueItems', 'properties', 'required'],
   ...['additionalProperties', 'maxProperties', 'x-kubernetes-list-type', 'x-kubernetes-list-map-keys', 'x-subnetes'],
 ]);

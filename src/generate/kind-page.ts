@@ -153,7 +153,6 @@ function ownRules(schema: JsonSchema, definitions: Definitions): readonly CelRul
 
 function typeText(schema: JsonSchema): string {
   if (schema.title === 'LabelSelector') return 'label selector';
-  if (schema.const !== undefined) return `\`${JSON.stringify(schema.const)}\``;
   if (schema.enum !== undefined) return schema.enum.map((value) => `\`${String(value)}\``).join(' or ');
   if (schema['x-subnetes-reference'] !== undefined) return `name of a ${schema['x-subnetes-reference']}`;
   if (schema.format !== undefined && schema.type === 'string') return formatNames[schema.format] ?? 'string';

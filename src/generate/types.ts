@@ -133,7 +133,6 @@ function fieldType(schema: JsonSchema, side: Side): JSONSchema {
     description,
     type: schema.type,
     ...(schema.enum ? { enum: [...schema.enum] } : {}),
-    ...(schema.const !== undefined ? { enum: [schema.const] } : {}),
     ...(schema.items ? { items: withoutDescription(fieldType(schema.items, side)) } : {}),
     ...(schema.additionalProperties ? { additionalProperties: fieldType(schema.additionalProperties, side) } : {}),
   } as JSONSchema;

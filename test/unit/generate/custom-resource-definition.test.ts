@@ -62,17 +62,6 @@ describe('resolving references', () => {
 });
 
 describe('a structural schema', () => {
-  it('refuses false where only true has a meaning, in words', () => {
-    const { 'x-kubernetes-validations': rules, ...rest } = structural({ type: 'boolean', const: true }, place) as {
-      'x-kubernetes-validations': readonly { rule: string }[];
-    };
-    assert.deepEqual(rest, { type: 'boolean' });
-    assert.deepEqual(
-      rules.map(({ rule }) => rule),
-      ['self'],
-    );
-  });
-
   it('says uniqueItems as a set', () => {
     const { 'x-kubernetes-list-type': _, ...unique } = list({ uniqueItems: true });
     assert.deepEqual(structural(unique, place), {
@@ -137,7 +126,7 @@ describe('the schemas of the kinds', () => {
   it('limit the length of every text and list, or CEL and etcd would not', async () => {
     for (const { kind, schema } of await loaded) {
       for (const [path, field] of fields(schema, kind)) {
-        const free = field.enum !== undefined || field.const !== undefined || field.format === 'date-time';
+        const free = field.enum !== undefined || field.format === 'date-time';
         if (field.type === 'string' && !free) assert.ok(field.maxLength !== undefined, path);
         if (field.type === 'array') assert.ok(field.maxItems !== undefined, path);
         if (field.items?.type === 'string' && field.items.enum === undefined)
