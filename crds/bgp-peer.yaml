@@ -73,7 +73,7 @@ spec:
               properties:
                 nodeSelector:
                   type: object
-                  description: The nodes, by their labels; absent means all.
+                  description: The nodes, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -113,7 +113,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -176,7 +176,7 @@ spec:
                           - IPv6
                       asn:
                         type: integer
-                        description: The router's AS number; the node's own means iBGP, and absent means any other.
+                        description: The router's AS number. If it equals the node's AS number, the session is iBGP. If omitted, the router may have any AS number except the node's.
                         format: int64
                         minimum: 1
                         maximum: 4294967294
@@ -185,7 +185,7 @@ spec:
                             message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
                       maxHops:
                         type: integer
-                        description: How many hops away the router may be; absent means that it is a neighbour.
+                        description: How many hops away the router may be. If omitted, it is a neighbour.
                         minimum: 2
                         maximum: 255
                     x-kubernetes-validations:
@@ -206,7 +206,7 @@ spec:
                       message: "names a router twice: remove one of the entries"
                 passwordKey:
                   type: string
-                  description: The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5); absent means none.
+                  description: The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[-._A-Za-z0-9]+$')
@@ -226,7 +226,7 @@ spec:
                   maximum: 3600
                 announce:
                   type: array
-                  description: What the nodes announce; the first entry that covers a prefix gives its attributes.
+                  description: The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
                   maxItems: 32
                   items:
                     type: object
@@ -299,7 +299,7 @@ spec:
                       message: "names a pool, Subnet or network twice: remove one of the entries"
                 maxLearnt:
                   type: integer
-                  description: A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+                  description: The maximum number of routes of one address family that a session accepts. A session that exceeds it is closed for a minute. The default is 150000.
                   minimum: 1
                   maximum: 10000000
                 learnExactly:
@@ -321,7 +321,7 @@ spec:
                   x-kubernetes-list-type: set
                 learn:
                   type: array
-                  description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
+                  description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
                   maxItems: 32
                   items:
                     type: string
@@ -394,7 +394,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:

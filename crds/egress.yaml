@@ -111,7 +111,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -131,7 +131,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Selects pods in these namespaces; absent means all pods.
+                  description: Selects pods in these namespaces. The default is all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -171,7 +171,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -197,7 +197,7 @@ spec:
                   maximum: 1000
                 destinations:
                   type: array
-                  description: The destinations that this Egress applies to; absent means every destination outside the Vpc.
+                  description: The destinations that this Egress applies to. The default is every destination outside the Vpc.
                   minItems: 1
                   maxItems: 32
                   items:
@@ -215,7 +215,7 @@ spec:
                   x-kubernetes-list-type: set
                 gateways:
                   type: array
-                  description: The Gateways, all of the same Vpc, whose pods alone are selected; the ready Gateways with the smallest priority share the traffic.
+                  description: The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
                   minItems: 1
                   maxItems: 4
                   items:
@@ -259,7 +259,7 @@ spec:
                     - name
                 snatAddresses:
                   type: array
-                  description: The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
+                  description: The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -346,7 +346,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:

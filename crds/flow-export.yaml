@@ -70,7 +70,7 @@ spec:
                     - NetFlow
                 collectors:
                   type: array
-                  description: The collectors; each gets everything, by UDP from the nodes' own addresses.
+                  description: The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -100,7 +100,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeSelector:
                   type: object
-                  description: The nodes that export, by their labels; absent means all.
+                  description: The nodes that export, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -140,7 +140,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -160,13 +160,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: "What the collectors get; absent means Traffic; PolicyDecisions: new connections that policies allow and packets that they drop, with a number for the policy that subnetes decisions explains."
+                  description: What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: The Vpcs whose pods it is about; absent means all that the nodes forward; with content Traffic, the nodes copy every packet of these pods.
+                  description: Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -180,12 +180,12 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: One of so many packets is looked at; absent means one of 400, or every one for PolicyDecisions; with Traffic, 1 costs the nodes much.
+                  description: "The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
                   type: integer
-                  description: How often a flow that continues is reported again, in seconds; absent means 60.
+                  description: How often a flow that continues is reported again, in seconds. The default is 60.
                   minimum: 1
                   maximum: 4200
               required:
@@ -255,7 +255,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 nodes:

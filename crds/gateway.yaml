@@ -92,7 +92,7 @@ spec:
                   properties:
                     subnet:
                       type: string
-                      description: The Subnet of type External that its addresses are of.
+                      description: The External Subnet from which the Gateway gets its addresses.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -102,7 +102,7 @@ spec:
                           message: "can't be changed: create another Gateway on the other Subnet"
                     addresses:
                       type: array
-                      description: The addresses, of each family the first is the router's and the one that Subnets leave with by default; a family of the External Subnet that is not given is allocated.
+                      description: The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -123,7 +123,7 @@ spec:
                           message: "holds an address twice: write each once"
                     nextHops:
                       type: array
-                      description: The physical routers that share the outgoing traffic; absent means gateways of the External Subnet.
+                      description: The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -160,7 +160,7 @@ spec:
                       message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
-                  description: "Where floating addresses are translated; Centralized: on the active node of the Gateway; Distributed: on the pod's node, if that has a NIC of its own in the physical network and the pod answers for no Service of this Gateway."
+                  description: Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway.
                   default: Centralized
                   enum:
                     - Centralized
@@ -173,7 +173,7 @@ spec:
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels; absent means all.
+                      description: Selects nodes by their labels. The default is all.
                       properties:
                         matchLabels:
                           type: object
@@ -213,7 +213,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -255,13 +255,13 @@ spec:
                           message: "holds a node twice: write each once"
                     failback:
                       type: string
-                      description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always."
+                      description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
                       enum:
                         - Always
                         - Never
                 qos:
                   type: object
-                  description: Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+                  description: Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
                   properties:
                     ingress:
                       type: object
@@ -277,7 +277,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -299,7 +299,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -375,7 +375,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:

@@ -168,7 +168,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -190,7 +190,7 @@ spec:
                     - podSelector
                 addresses:
                   type: array
-                  description: The addresses, at most one of each family; a family of the Subnet that is not given is allocated.
+                  description: The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -221,11 +221,11 @@ spec:
                       message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
                 target:
                   type: object
-                  description: The pod or virtual machine that gets the addresses; absent means that they stay reserved.
+                  description: The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
                   properties:
                     kind:
                       type: string
-                      description: The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
+                      description: The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -235,7 +235,7 @@ spec:
                         - IP
                     name:
                       type: string
-                      description: Its name, in the namespace of this IP; it need not exist yet.
+                      description: The name of the target, in the namespace of this IP object. The target need not exist yet.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -243,7 +243,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     uid:
                       type: string
-                      description: Its uid; only the controller writes it.
+                      description: The uid of the target. Only the controller writes this field.
                       minLength: 1
                       maxLength: 64
                   required:
@@ -292,7 +292,7 @@ spec:
                         properties:
                           destination:
                             type: string
-                            description: The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+                            description: The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -304,7 +304,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           nextHop:
                             type: string
-                            description: The next hop, an address of the Subnet; absent means the Subnet's router.
+                            description: The next hop, an address of the Subnet. The default is the Subnet's router.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isIP(self)
@@ -354,7 +354,7 @@ spec:
                           message: "must say one thing: write either resource or vhostUser"
                 qos:
                   type: object
-                  description: Rates for the traffic of a floating address with the outside; absent means no limit.
+                  description: Rates for the traffic of a floating address with the outside. The default is no limit.
                   properties:
                     ingress:
                       type: object
@@ -370,7 +370,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -392,7 +392,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -491,7 +491,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -622,7 +622,7 @@ spec:
                         properties:
                           destination:
                             type: string
-                            description: The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+                            description: The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -634,7 +634,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           nextHop:
                             type: string
-                            description: The next hop, an address of the Subnet; absent means the Subnet's router.
+                            description: The next hop, an address of the Subnet. The default is the Subnet's router.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isIP(self)

@@ -47,7 +47,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "A pool of external addresses for Services of type LoadBalancer: of an External Subnet, where a Gateway serves them, or ranges that routers outside send to the nodes."
+          description: A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes.
           properties:
             apiVersion:
               type: string
@@ -71,7 +71,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 cidrs:
                   type: array
-                  description: Networks; every address in them may be assigned.
+                  description: The pool's ranges in CIDR notation. Every address in them may be assigned.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -111,7 +111,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceSelector:
                   type: object
-                  description: The Services that may have an address from here, by their labels; absent means all.
+                  description: The Services that may have an address from here, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -151,7 +151,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -171,7 +171,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 namespaceSelector:
                   type: object
-                  description: The namespaces whose Services may have an address from here, by their labels; absent means all.
+                  description: The namespaces whose Services may have an address from here, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -211,7 +211,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -231,14 +231,14 @@ spec:
                       x-kubernetes-list-type: atomic
                 requireLoadBalancerClass:
                   type: boolean
-                  description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
+                  description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: What one namespace may take from cidrs and ranges; absent means no limit.
+                  description: What one namespace may take from cidrs and ranges. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer
-                      description: How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+                      description: How many Services of one namespace may have addresses from this pool. Services keep their addresses if you lower the limit.
                       format: int32
                       minimum: 1
                       maximum: 1000000
@@ -309,7 +309,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 ipv4:
@@ -333,7 +333,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 ipv6:
                   type: object
@@ -356,7 +356,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 ranges:
                   type: array

@@ -110,7 +110,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -221,7 +221,7 @@ spec:
                       message: "can't be changed: create another session"
                 expiresAfterSeconds:
                   type: integer
-                  description: How long it runs, in seconds, from status.startedAt; may be changed while it runs and after its end.
+                  description: How long the session runs, in seconds after status.startedAt. You can change the value while the session runs, and after it has expired.
                   default: 3600
                   minimum: 10
                   maximum: 604800
@@ -283,7 +283,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:

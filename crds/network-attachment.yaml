@@ -112,7 +112,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -132,7 +132,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
+                  description: The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'
@@ -141,7 +141,7 @@ spec:
                       message: "can't be changed, because pods have the interface: create another NetworkAttachment for the other interface"
                 subnet:
                   type: string
-                  description: The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
+                  description: The Subnet of the additional interface, in any Vpc. The Subnet's allowedNamespaces must include this namespace.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -171,7 +171,7 @@ spec:
                     properties:
                       destination:
                         type: string
-                        description: The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+                        description: The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -183,7 +183,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       nextHop:
                         type: string
-                        description: The next hop, an address of the Subnet; absent means the Subnet's router.
+                        description: The next hop, an address of the Subnet. The default is the Subnet's router.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isIP(self)
@@ -218,7 +218,7 @@ spec:
                   x-kubernetes-list-type: set
                 device:
                   type: object
-                  description: What the interface is; absent means a virtual Ethernet pair.
+                  description: The type of device behind the interface. The default is a virtual Ethernet pair.
                   properties:
                     resource:
                       type: string
@@ -318,7 +318,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 editedAt:

@@ -56,7 +56,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The installation's settings; there is one, named default.
+          description: The settings of the installation. A cluster has one NetworkConfig, named default.
           properties:
             apiVersion:
               type: string
@@ -99,17 +99,17 @@ spec:
                     - VXLAN
                 encryption:
                   type: string
-                  description: "Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled."
+                  description: "Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled."
                   enum:
                     - Enabled
                     - Disabled
                 hybridOverlay:
                   type: object
-                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
                   properties:
                     agent:
                       type: string
-                      description: The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+                      description: The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
                       enum:
                         - Flannel
                         - OVNKubernetes
@@ -124,7 +124,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     vni:
                       type: integer
-                      description: The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+                      description: The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
                       minimum: 1
                       maximum: 16777215
                     port:
@@ -210,7 +210,7 @@ spec:
                           message: "has one address twice: write one entry with all ranges of that endpoint"
                     clearTraffic:
                       type: string
-                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied."
+                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied."
                       enum:
                         - Allowed
                         - Denied
@@ -238,7 +238,7 @@ spec:
                       message: "can't be changed, because other clusters know this one by it: delete all RemoteClusters, remove the field, and then write the new name"
                 mtu:
                   type: integer
-                  description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
+                  description: The MTU of the network between the nodes, including tunnel headers. If omitted, the agents detect it.
                   minimum: 1280
                   maximum: 9216
                 podCidrs:
@@ -344,7 +344,7 @@ spec:
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: "Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy."
+                  description: With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
                   enum:
                     - Strict
                     - Legacy
@@ -362,18 +362,18 @@ spec:
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
+                  description: Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
                   enum:
                     - Enabled
                     - Disabled
                 connectionsPerPod:
                   type: integer
-                  description: How many connections each interface of a pod may have in its node's connection table, on the kernel's datapath; 0 means no limit, absent a limit only while the table is nearly full.
+                  description: The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
                   minimum: 0
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The clusterServices of Vpcs that do not set the field; absent means none.
+                  description: The clusterServices of Vpcs that do not set the field. The default is none.
                   maxItems: 16
                   items:
                     type: object
@@ -447,13 +447,13 @@ spec:
                           messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
-                      description: How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead.
+                      description: How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies.
                       default: 3600
                       minimum: 60
                       maximum: 604800
                 flowHistoryMinutes:
                   type: integer
-                  description: The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+                  description: The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
                   minimum: 1
                   maximum: 60
                 bfd:
@@ -497,7 +497,7 @@ spec:
                         - Denied
                     collectors:
                       type: array
-                      description: The ranges of the collectors that sessions may send to by GRE or ERSPAN; absent means none.
+                      description: The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
                       maxItems: 32
                       items:
                         type: string
@@ -514,7 +514,7 @@ spec:
                       x-kubernetes-list-type: set
                     namespaceSelector:
                       type: object
-                      description: The namespaces whose sessions may do so; absent means all.
+                      description: The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -554,7 +554,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -618,7 +618,7 @@ spec:
                                       - DoesNotExist
                                   values:
                                     type: array
-                                    description: The values of In and NotIn; absent otherwise.
+                                    description: The values for the operators In and NotIn. Omit them for other operators.
                                     maxItems: 32
                                     items:
                                       type: string
@@ -656,13 +656,13 @@ spec:
                         - nodeSelector
                     sessionsPerNamespace:
                       type: integer
-                      description: How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+                      description: The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
                       format: int32
                       minimum: 0
                       maximum: 1000
                 database:
                   type: object
-                  description: Where the OVN databases are; absent means the controller's and agents' own settings.
+                  description: Where the OVN databases are. The default is the controller's and agents' own settings.
                   properties:
                     northbound:
                       type: array
@@ -775,7 +775,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 databaseSchema:

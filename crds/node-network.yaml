@@ -83,7 +83,7 @@ spec:
                   properties:
                     address:
                       type: string
-                      description: The node's address that tunnels use; absent means the Node's InternalIP.
+                      description: The node's address that tunnels use. The default is the Node's InternalIP.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -95,7 +95,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     externalAddress:
                       type: string
-                      description: The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+                      description: The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -107,13 +107,13 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     encapsulation:
                       type: string
-                      description: The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
+                      description: The encapsulation of the tunnels, which must be the same on all nodes. The default is spec.encapsulation of the NetworkConfig.
                       enum:
                         - Geneve
                         - VXLAN
                 gateway:
                   type: string
-                  description: "Denied: no Gateway is placed on this node, for example during maintenance; absent means Allowed."
+                  description: "Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed."
                   enum:
                     - Allowed
                     - Denied
@@ -167,7 +167,7 @@ spec:
                           message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
                 hardwareOffload:
                   type: string
-                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise."
+                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise."
                   enum:
                     - Enabled
                     - Disabled
@@ -187,17 +187,17 @@ spec:
                       x-kubernetes-list-type: set
                     memoryGiB:
                       type: integer
-                      description: The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+                      description: The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
                       minimum: 1
                       maximum: 1024
                     maxSleepMicroseconds:
                       type: integer
-                      description: How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+                      description: How long a polling core may sleep while few packets arrive. Packets can be delayed by up to this time. If omitted, the cores never sleep.
                       minimum: 1
                       maximum: 10000
                     nic:
                       type: object
-                      description: A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+                      description: A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
                       properties:
                         pciAddress:
                           type: string
@@ -220,12 +220,12 @@ spec:
                           maximum: 127
                         mtu:
                           type: integer
-                          description: The NIC's MTU in bytes; absent means 1500.
+                          description: The NIC's MTU in bytes. The default is 1500.
                           minimum: 1280
                           maximum: 9702
                         queues:
                           type: integer
-                          description: The number of receive queues, which the cores share among them; absent means 1.
+                          description: The number of receive queues, which the cores share among them. The default is 1.
                           minimum: 1
                           maximum: 64
                       required:
@@ -299,7 +299,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 chassis:

@@ -72,7 +72,7 @@ spec:
                     properties:
                       nodeSelector:
                         type: object
-                        description: The nodes, by their labels; absent means all.
+                        description: The nodes, by their labels. The default is all.
                         properties:
                           matchLabels:
                             type: object
@@ -112,7 +112,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -158,7 +158,7 @@ spec:
                       message: "cannot change between NICs and routed: create another ProviderNetwork"
                 mtu:
                   type: integer
-                  description: The MTU of the network, in bytes; absent means the NIC's own MTU.
+                  description: The MTU of the network, in bytes. The default is the NIC's own MTU.
                   minimum: 1280
                   maximum: 9216
               required:
@@ -222,7 +222,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 nodes:

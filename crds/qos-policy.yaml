@@ -113,7 +113,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -151,7 +151,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits; absent means half a second at the full rate.
+                      description: The burst size in bits. The default is half a second at the full rate.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -173,7 +173,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits; absent means half a second at the full rate.
+                      description: The burst size in bits. The default is half a second at the full rate.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -213,7 +213,7 @@ spec:
                           - Egress
                       cidrs:
                         type: array
-                        description: The peers' ranges; absent means every peer.
+                        description: The peers' ranges. The default is every peer.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -231,7 +231,7 @@ spec:
                         x-kubernetes-list-type: set
                       ports:
                         type: array
-                        description: The destination ports; absent means every protocol and port.
+                        description: The destination ports. The default is every protocol and port.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -247,7 +247,7 @@ spec:
                                 - SCTP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -273,7 +273,7 @@ spec:
                             messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                       burst:
                         type: string
-                        description: The burst size in bits; absent means half a second at the full rate.
+                        description: The burst size in bits. The default is half a second at the full rate.
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -365,7 +365,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 pods:

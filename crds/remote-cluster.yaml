@@ -47,7 +47,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster.
+          description: Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster.
           properties:
             apiVersion:
               type: string
@@ -84,7 +84,7 @@ spec:
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels; absent means all.
+                      description: Selects nodes by their labels. The default is all.
                       properties:
                         matchLabels:
                           type: object
@@ -124,7 +124,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -166,12 +166,12 @@ spec:
                           message: "holds a node twice: write each once"
                 mtu:
                   type: integer
-                  description: The MTU of the network between the clusters, tunnel headers included; absent means that of the network between the nodes.
+                  description: The MTU of the network between the clusters, including tunnel headers. The default is the MTU between this cluster's nodes.
                   minimum: 1350
                   maximum: 9216
                 clearTraffic:
                   type: string
-                  description: "Allowed: while this cluster enforces encryption and the other one does not, the link carries clear packets; absent means Denied."
+                  description: With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
                   enum:
                     - Allowed
                     - Denied
@@ -233,7 +233,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -292,7 +292,7 @@ spec:
                       maximum: 65535
                     encryption:
                       type: string
-                      description: "Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt."
+                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
                       enum:
                         - Required
                         - Preferred
@@ -526,7 +526,7 @@ spec:
                       maximum: 65535
                     encryption:
                       type: string
-                      description: "Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt."
+                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
                       enum:
                         - Required
                         - Preferred

@@ -101,7 +101,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -121,7 +121,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interfaces:
                   type: array
-                  description: The interfaces of the selected pods that are members; absent means eth0.
+                  description: The interfaces of the selected pods that are members. The default is eth0.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -134,7 +134,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines; absent means none.
+                  description: Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
                   properties:
                     matchLabels:
                       type: object
@@ -174,7 +174,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -194,7 +194,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 ingress:
                   type: array
-                  description: The connections that members accept; absent means none.
+                  description: The connections that members accept. The default is none.
                   maxItems: 32
                   items:
                     type: object
@@ -210,7 +210,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections; absent means everybody.
+                        description: The other ends of the connections. The default is everybody.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -227,7 +227,7 @@ spec:
                                   messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                             namespace:
                               type: string
-                              description: The namespace of that SecurityGroup; absent means the one of this object.
+                              description: The namespace of the peer's SecurityGroup. The default is this object's namespace.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -256,7 +256,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       ports:
                         type: array
-                        description: The protocols and destination ports; absent means all traffic.
+                        description: The protocols and destination ports. The default is all traffic.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -265,7 +265,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol; ICMP is that of IPv4 and IPv6.
+                              description: The protocol. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -273,7 +273,7 @@ spec:
                                 - ICMP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -315,7 +315,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections; absent means everybody.
+                        description: The other ends of the connections. The default is everybody.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -332,7 +332,7 @@ spec:
                                   messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                             namespace:
                               type: string
-                              description: The namespace of that SecurityGroup; absent means the one of this object.
+                              description: The namespace of the peer's SecurityGroup. The default is this object's namespace.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -361,7 +361,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       ports:
                         type: array
-                        description: The protocols and destination ports; absent means all traffic.
+                        description: The protocols and destination ports. The default is all traffic.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -370,7 +370,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol; ICMP is that of IPv4 and IPv6.
+                              description: The protocol. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -378,7 +378,7 @@ spec:
                                 - ICMP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -463,7 +463,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:

@@ -106,7 +106,7 @@ spec:
                       message: "can't be changed: create another Subnet of the other type"
                 vpc:
                   type: string
-                  description: The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
+                  description: The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -126,7 +126,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     routerAddresses:
                       type: array
-                      description: The addresses of the Vpc's router on this network, at most one of each family; absent means free ones.
+                      description: The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -147,7 +147,7 @@ spec:
                           message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address"
                     vlan:
                       type: integer
-                      description: The VLAN tag of the network on the uplinks; absent means untagged.
+                      description: The VLAN tag of the network on the uplinks. The default is untagged.
                       minimum: 1
                       maximum: 4094
                   required:
@@ -179,7 +179,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: "The router's addresses in this Subnet, at most one of each family: absent means the first address of the range, which stays when the range grows; of an External Subnet they are the physical router's, one of each family."
+                  description: The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -239,7 +239,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9; a family without a range here comes from outside of all pools.
+                        description: Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -261,7 +261,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       namespaceSelector:
                         type: object
-                        description: The namespaces whose pods get their addresses here; absent means all that the Subnet serves.
+                        description: The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
                         properties:
                           matchLabels:
                             type: object
@@ -301,7 +301,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -321,7 +321,7 @@ spec:
                             x-kubernetes-list-type: atomic
                       podSelector:
                         type: object
-                        description: Of those namespaces, only pods with these labels; absent means all.
+                        description: Limits the pool to pods with these labels. The default is all pods of the selected namespaces.
                         properties:
                           matchLabels:
                             type: object
@@ -361,7 +361,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -391,7 +391,7 @@ spec:
                       message: "contains two pools with the same name: give each pool its own name"
                 mtu:
                   type: integer
-                  description: The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+                  description: The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
                   minimum: 1280
                   maximum: 9216
                 default:
@@ -399,7 +399,7 @@ spec:
                   description: Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
                 namespaceSelector:
                   type: object
-                  description: Serves pods of the namespaces with these labels; absent means none, {} means all.
+                  description: Selects the namespaces whose pods get their addresses from this Subnet. {} selects all namespaces. If omitted, no namespace is selected.
                   properties:
                     matchLabels:
                       type: object
@@ -439,7 +439,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -459,7 +459,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Of the namespaces that namespaceSelector selects, serves only pods with these labels; absent means all.
+                  description: Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -499,7 +499,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -531,7 +531,7 @@ spec:
                   properties:
                     from:
                       type: string
-                      description: "Served: those it serves; Selector: those that selector selects; All; None."
+                      description: Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -580,7 +580,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -605,7 +605,7 @@ spec:
                       message: "selector needs from: Selector: write from: Selector, or remove selector"
                 retain:
                   type: string
-                  description: "Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted."
+                  description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
                   default: Never
                   enum:
                     - Never
@@ -614,11 +614,11 @@ spec:
                     - StatefulSetsAndVirtualMachines
                 virtualIPs:
                   type: object
-                  description: Permits IPs with spec.virtual, whose addresses move between pods; absent means that no namespace may have one here.
+                  description: Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
                   properties:
                     namespaceSelector:
                       type: object
-                      description: The namespaces that may, of those in allowedNamespaces; {} selects all.
+                      description: The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -658,7 +658,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -684,7 +684,7 @@ spec:
                   properties:
                     addressesPerNamespace:
                       type: integer
-                      description: How many IPs one namespace may have here; absent means no limit.
+                      description: How many IPs one namespace may have here. The default is no limit.
                       minimum: 1
                       maximum: 1000000
                 qos:
@@ -707,7 +707,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits; absent means half a second at the full rate.
+                          description: The burst size in bits. The default is half a second at the full rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -729,7 +729,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits; absent means half a second at the full rate.
+                          description: The burst size in bits. The default is half a second at the full rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -783,7 +783,7 @@ spec:
                         - Disabled
                     snatAddresses:
                       type: array
-                      description: The addresses of the Gateways that packets leave with, at most one of each family; absent means each Gateway's first.
+                      description: The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -888,7 +888,7 @@ spec:
                                     - SCTP
                                 port:
                                   type: integer
-                                  description: The destination port, or the first of a range; absent means all ports of the protocol.
+                                  description: The destination port, or the first of a range. The default is all ports of the protocol.
                                   minimum: 1
                                   maximum: 65535
                                 endPort:
@@ -950,7 +950,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     searchDomains:
                       type: array
-                      description: The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+                      description: The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
                       maxItems: 8
                       items:
                         type: string
@@ -1124,7 +1124,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -1236,7 +1236,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 ipv6:
                   type: object
@@ -1259,7 +1259,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 pools:
                   type: array
@@ -1298,7 +1298,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                       ipv6:
                         type: object
@@ -1321,7 +1321,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                     required:
                       - name

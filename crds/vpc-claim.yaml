@@ -50,7 +50,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods.
+          description: A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods.
           properties:
             apiVersion:
               type: string
@@ -67,7 +67,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                  description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -86,7 +86,7 @@ spec:
                             message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                       podSelector:
                         type: object
-                        description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                        description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
                         properties:
                           matchLabels:
                             type: object
@@ -126,7 +126,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -146,19 +146,19 @@ spec:
                             x-kubernetes-list-type: atomic
                       priority:
                         type: integer
-                        description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                        description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
                         format: int32
                         minimum: 0
                         maximum: 1000
                       prefixLength:
                         type: integer
-                        description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                        description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
                         format: int32
                         minimum: 8
                         maximum: 29
                       cidrs:
                         type: array
-                        description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                        description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
                         minItems: 1
                         maxItems: 2
                         items:
@@ -190,7 +190,7 @@ spec:
                           - None
                       allowFrom:
                         type: array
-                        description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                        description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
                         maxItems: 16
                         items:
                           type: string
@@ -271,7 +271,7 @@ spec:
                       message: "has two routes to one destination: write one with all next hops"
                 peers:
                   type: array
-                  description: The VpcClaims to connect with; a peering is in force while both name each other.
+                  description: The VpcClaims to peer with. A peering works while both claims name each other.
                   maxItems: 16
                   items:
                     type: object
@@ -295,7 +295,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                         maxLength: 160
                     required:
                       - namespace
@@ -306,7 +306,7 @@ spec:
                     - name
                 allocated:
                   type: object
-                  description: The controller's choices, kept here so that a backup has them; what a user writes is a request.
+                  description: The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
                   properties:
                     subnets:
                       type: array
@@ -351,7 +351,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range; absent means the first one.
+                            description: The router's address in each range. The default is the first one.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -414,7 +414,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                             maxLength: 160
                         required:
                           - namespace
@@ -504,7 +504,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -540,7 +540,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                         maxLength: 160
                     required:
                       - namespace
@@ -620,7 +620,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                       ipv6:
                         type: object
@@ -643,7 +643,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                     required:
                       - name
@@ -665,7 +665,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: What one namespace may have; a lower limit takes nothing away.
+                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
                   properties:
                     claims:
                       type: integer
@@ -687,7 +687,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: Entries in peers of all its claims; absent means none.
+                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -746,7 +746,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range; absent means the first one.
+                            description: The router's address in each range. The default is the first one.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -768,7 +768,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                      description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -787,7 +787,7 @@ spec:
                                 message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                           podSelector:
                             type: object
-                            description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                            description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
                             properties:
                               matchLabels:
                                 type: object
@@ -827,7 +827,7 @@ spec:
                                         - DoesNotExist
                                     values:
                                       type: array
-                                      description: The values of In and NotIn; absent otherwise.
+                                      description: The values for the operators In and NotIn. Omit them for other operators.
                                       maxItems: 32
                                       items:
                                         type: string
@@ -847,19 +847,19 @@ spec:
                                 x-kubernetes-list-type: atomic
                           priority:
                             type: integer
-                            description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                            description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
                             format: int32
                             minimum: 0
                             maximum: 1000
                           prefixLength:
                             type: integer
-                            description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                            description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
                             format: int32
                             minimum: 8
                             maximum: 29
                           cidrs:
                             type: array
-                            description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                            description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -891,7 +891,7 @@ spec:
                               - None
                           allowFrom:
                             type: array
-                            description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                            description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
                             maxItems: 16
                             items:
                               type: string
@@ -972,7 +972,7 @@ spec:
                           message: "has two routes to one destination: write one with all next hops"
                     peers:
                       type: array
-                      description: The VpcClaims to connect with; a peering is in force while both name each other.
+                      description: The VpcClaims to peer with. A peering works while both claims name each other.
                       maxItems: 16
                       items:
                         type: object
@@ -996,7 +996,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                             maxLength: 160
                         required:
                           - namespace

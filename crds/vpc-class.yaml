@@ -57,7 +57,7 @@ spec:
               properties:
                 ranges:
                   type: array
-                  description: Where automatic ranges come from; each Subnet gets one of each family in this list.
+                  description: The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -99,7 +99,7 @@ spec:
                       message: "has two sizes for one family: write the same prefixLength in both"
                 ownRanges:
                   type: array
-                  description: Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+                  description: The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -117,7 +117,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: What one namespace may have; a lower limit takes nothing away.
+                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
                   properties:
                     claims:
                       type: integer
@@ -139,7 +139,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: Entries in peers of all its claims; absent means none.
+                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -153,7 +153,7 @@ spec:
                   properties:
                     clusterServices:
                       type: array
-                      description: The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+                      description: The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
                       maxItems: 16
                       items:
                         type: object
@@ -230,7 +230,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits; absent means half a second at the full rate.
+                              description: The burst size in bits. The default is half a second at the full rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -252,7 +252,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits; absent means half a second at the full rate.
+                              description: The burst size in bits. The default is half a second at the full rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -306,7 +306,7 @@ spec:
                           x-kubernetes-list-type: atomic
                         searchDomains:
                           type: array
-                          description: The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+                          description: The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
                           maxItems: 8
                           items:
                             type: string
@@ -336,7 +336,7 @@ spec:
                           x-kubernetes-list-type: atomic
                     retain:
                       type: string
-                      description: "Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted."
+                      description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
                       default: Never
                       enum:
                         - Never
@@ -345,7 +345,7 @@ spec:
                         - StatefulSetsAndVirtualMachines
                     mtu:
                       type: integer
-                      description: The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+                      description: The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
                       minimum: 1280
                       maximum: 9216
                     limits:
@@ -354,12 +354,12 @@ spec:
                       properties:
                         addressesPerNamespace:
                           type: integer
-                          description: How many IPs one namespace may have here; absent means no limit.
+                          description: How many IPs one namespace may have here. The default is no limit.
                           minimum: 1
                           maximum: 1000000
                 gateway:
                   type: object
-                  description: Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+                  description: Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
                   properties:
                     external:
                       type: object
@@ -367,7 +367,7 @@ spec:
                       properties:
                         subnet:
                           type: string
-                          description: The External Subnet; a Gateway that exists stays on its own.
+                          description: The External Subnet for new Gateways. Changing it does not move existing Gateways.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -387,7 +387,7 @@ spec:
                       properties:
                         nodeSelector:
                           type: object
-                          description: Selects nodes by their labels; absent means all.
+                          description: Selects nodes by their labels. The default is all.
                           properties:
                             matchLabels:
                               type: object
@@ -427,7 +427,7 @@ spec:
                                       - DoesNotExist
                                   values:
                                     type: array
-                                    description: The values of In and NotIn; absent otherwise.
+                                    description: The values for the operators In and NotIn. Omit them for other operators.
                                     maxItems: 32
                                     items:
                                       type: string
@@ -469,13 +469,13 @@ spec:
                               message: "holds a node twice: write each once"
                         failback:
                           type: string
-                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always."
+                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
                           enum:
                             - Always
                             - Never
                     qos:
                       type: object
-                      description: Rates for the traffic with the outside; absent means no limit.
+                      description: Rates for the traffic with the outside. The default is no limit.
                       properties:
                         ingress:
                           type: object
@@ -491,7 +491,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once; absent means half a second of the rate.
+                              description: Bits that may pass at once. The default is half a second of the rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -513,7 +513,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once; absent means half a second of the rate.
+                              description: Bits that may pass at once. The default is half a second of the rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -529,7 +529,7 @@ spec:
                       message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
                 sharedVpc:
                   type: string
-                  description: The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+                  description: A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -581,7 +581,7 @@ spec:
                                 - SCTP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -603,7 +603,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: "Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All."
+                  description: With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
                   enum:
                     - All
                     - Additional
@@ -663,7 +663,7 @@ spec:
                                       - DoesNotExist
                                   values:
                                     type: array
-                                    description: The values of In and NotIn; absent otherwise.
+                                    description: The values for the operators In and NotIn. Omit them for other operators.
                                     maxItems: 32
                                     items:
                                       type: string
@@ -757,7 +757,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 claims:

@@ -90,7 +90,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 cluster:
                   type: string
-                  description: The RemoteCluster that has the second Vpc; absent means this cluster.
+                  description: The RemoteCluster that has the second Vpc. The default is this cluster.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -204,7 +204,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 link:

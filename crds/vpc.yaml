@@ -71,11 +71,11 @@ spec:
               properties:
                 nodeAttachment:
                   type: object
-                  description: Gives each node a port in this Vpc, so that nodes reach its pods and its pods reach nodes; absent means no node is attached.
+                  description: Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
                   properties:
                     cidrs:
                       type: array
-                      description: The ranges of the nodes' addresses in this Vpc, at most one of each family; absent means spec.joinCidrs of the NetworkConfig.
+                      description: The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -136,7 +136,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets from this range; with a longer prefix than that of a Subnet or of the nodes' join network it goes before them, which a policyRoute with action Reroute does not.
+                        description: Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -169,7 +169,7 @@ spec:
                         description: Drops the packets.
                       forwarding:
                         type: boolean
-                        description: Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+                        description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created."
                     required:
                       - name
                     x-kubernetes-validations:
@@ -215,7 +215,7 @@ spec:
                         maximum: 1000
                       sources:
                         type: array
-                        description: Matches packets from these ranges; absent means from anywhere.
+                        description: Matches packets from these ranges. The default is every source.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -233,7 +233,7 @@ spec:
                         x-kubernetes-list-type: set
                       destinations:
                         type: array
-                        description: Matches packets to these ranges; absent means to anywhere.
+                        description: Matches packets to these ranges. The default is every destination.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -251,7 +251,7 @@ spec:
                         x-kubernetes-list-type: set
                       ports:
                         type: array
-                        description: Matches packets to these destination ports; absent means every protocol and port.
+                        description: Matches packets to these destination ports. The default is every protocol and port.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -267,7 +267,7 @@ spec:
                                 - SCTP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -333,7 +333,7 @@ spec:
                       message: "holds two policies of the same priority, whose order would be undefined: give each its own priority"
                 clusterServices:
                   type: array
-                  description: Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS; absent means those of the NetworkConfig, an empty list none.
+                  description: Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS. The default is clusterServices of the NetworkConfig. An empty list allows no Service.
                   maxItems: 16
                   items:
                     type: object
@@ -364,7 +364,7 @@ spec:
                     - name
                 servicesForNodes:
                   type: array
-                  description: Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server; absent means none.
+                  description: Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
                   maxItems: 16
                   items:
                     type: object
@@ -395,7 +395,7 @@ spec:
                     - name
                 multicast:
                   type: string
-                  description: "Which pods receive IP multicast: with Flooded, the default, all in the Subnet of the sender, with Joined those of the Vpc that joined the group."
+                  description: Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
                   enum:
                     - Flooded
                     - Joined
@@ -496,7 +496,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -601,7 +601,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -655,7 +655,7 @@ spec:
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: The part of joinCidrs behind which nodes hide the clients that they forward; absent unless policyEnforcement is Strict.
+                  description: The part of joinCidrs that nodes use for the SNAT of external clients. It is present only if policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string

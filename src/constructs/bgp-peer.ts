@@ -12,7 +12,7 @@ import type { Subnet } from './subnet.ts';
  */
 export interface BGPPeerSpecProps {
   /**
-   * The nodes, by their labels; absent means all.
+   * The nodes, by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -24,7 +24,7 @@ export interface BGPPeerSpecProps {
    */
   readonly routers: readonly BGPRouterProps[];
   /**
-   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5); absent means none.
+   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
    */
   readonly passwordKey?: string;
   /**
@@ -36,11 +36,11 @@ export interface BGPPeerSpecProps {
    */
   readonly holdSeconds?: number;
   /**
-   * What the nodes announce; the first entry that covers a prefix gives its attributes.
+   * The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
    */
   readonly announce?: readonly BGPAnnouncementProps[];
   /**
-   * A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+   * The maximum number of routes of one address family that a session accepts. A session that exceeds it is closed for a minute. The default is 150000.
    */
   readonly maxLearnt?: number;
   /**
@@ -48,7 +48,7 @@ export interface BGPPeerSpecProps {
    */
   readonly learnExactly?: readonly string[];
   /**
-   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
+   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
    */
   readonly learn?: readonly string[];
 }
@@ -70,11 +70,11 @@ export interface BGPRouterProps {
    */
   readonly defaultGateway?: 'IPv4' | 'IPv6';
   /**
-   * The router's AS number; the node's own means iBGP, and absent means any other.
+   * The router's AS number. If it equals the node's AS number, the session is iBGP. If omitted, the router may have any AS number except the node's.
    */
   readonly asn?: number;
   /**
-   * How many hops away the router may be; absent means that it is a neighbour.
+   * How many hops away the router may be. If omitted, it is a neighbour.
    */
   readonly maxHops?: number;
 }

@@ -15,7 +15,7 @@ export interface EgressSpecProps {
    */
   readonly namespaceSelector: LabelSelector;
   /**
-   * Selects pods in these namespaces; absent means all pods.
+   * Selects pods in these namespaces. The default is all pods.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -23,11 +23,11 @@ export interface EgressSpecProps {
    */
   readonly priority?: number;
   /**
-   * The destinations that this Egress applies to; absent means every destination outside the Vpc.
+   * The destinations that this Egress applies to. The default is every destination outside the Vpc.
    */
   readonly destinations?: readonly string[];
   /**
-   * The Gateways, all of the same Vpc, whose pods alone are selected; the ready Gateways with the smallest priority share the traffic.
+   * The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
    */
   readonly gateways: readonly (Gateway | string)[];
   /**
@@ -39,7 +39,7 @@ export interface EgressSpecProps {
    */
   readonly snatService?: ServiceName;
   /**
-   * The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
+   * The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
    */
   readonly snatAddresses?: readonly string[];
 }

@@ -15,27 +15,27 @@ export interface FlowExportSpecProps {
    */
   readonly protocol: 'IPFIX' | 'sFlow' | 'NetFlow';
   /**
-   * The collectors; each gets everything, by UDP from the nodes' own addresses.
+   * The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
    */
   readonly collectors: readonly FlowExportCollectorProps[];
   /**
-   * The nodes that export, by their labels; absent means all.
+   * The nodes that export, by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the collectors get; absent means Traffic; PolicyDecisions: new connections that policies allow and packets that they drop, with a number for the policy that subnetes decisions explains.
+   * What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * The Vpcs whose pods it is about; absent means all that the nodes forward; with content Traffic, the nodes copy every packet of these pods.
+   * Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly (Vpc | string)[];
   /**
-   * One of so many packets is looked at; absent means one of 400, or every one for PolicyDecisions; with Traffic, 1 costs the nodes much.
+   * The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive.
    */
   readonly sampling?: number;
   /**
-   * How often a flow that continues is reported again, in seconds; absent means 60.
+   * How often a flow that continues is reported again, in seconds. The default is 60.
    */
   readonly activeTimeoutSeconds?: number;
 }

@@ -24,7 +24,7 @@ export interface GatewaySpecProps {
    */
   readonly external: GatewayExternalProps;
   /**
-   * Where floating addresses are translated; Centralized: on the active node of the Gateway; Distributed: on the pod's node, if that has a NIC of its own in the physical network and the pod answers for no Service of this Gateway. Default: "Centralized".
+   * Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway. Default: "Centralized".
    */
   readonly floatingAddresses?: 'Centralized' | 'Distributed';
   /**
@@ -32,7 +32,7 @@ export interface GatewaySpecProps {
    */
   readonly placement?: GatewayPlacementProps;
   /**
-   * Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+   * Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
    */
   readonly qos?: OutsideQoSProps;
 }
@@ -42,15 +42,15 @@ export interface GatewaySpecProps {
  */
 export interface GatewayExternalProps {
   /**
-   * The Subnet of type External that its addresses are of.
+   * The External Subnet from which the Gateway gets its addresses.
    */
   readonly subnet?: Subnet | string;
   /**
-   * The addresses, of each family the first is the router's and the one that Subnets leave with by default; a family of the External Subnet that is not given is allocated.
+   * The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
    */
   readonly addresses?: readonly string[];
   /**
-   * The physical routers that share the outgoing traffic; absent means gateways of the External Subnet.
+   * The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
    */
   readonly nextHops?: readonly string[];
   /**
@@ -68,7 +68,7 @@ export interface GatewayExternalProps {
  */
 export interface GatewayPlacementProps {
   /**
-   * Selects nodes by their labels; absent means all.
+   * Selects nodes by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -80,13 +80,13 @@ export interface GatewayPlacementProps {
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
+   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
 
 /**
- * Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+ * Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
  */
 export interface OutsideQoSProps {
   /**
@@ -108,7 +108,7 @@ export interface OutsideRateLimitProps {
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once; absent means half a second of the rate.
+   * Bits that may pass at once. The default is half a second of the rate.
    */
   readonly burst?: string;
 }

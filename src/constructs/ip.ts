@@ -27,7 +27,7 @@ export interface IPSpecProps {
    */
   readonly virtual?: IPVirtualProps;
   /**
-   * The addresses, at most one of each family; a family of the Subnet that is not given is allocated.
+   * The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
    */
   readonly addresses?: readonly string[];
   /**
@@ -35,7 +35,7 @@ export interface IPSpecProps {
    */
   readonly mac?: string;
   /**
-   * The pod or virtual machine that gets the addresses; absent means that they stay reserved.
+   * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
    */
   readonly target?: IPTargetProps;
   /**
@@ -51,7 +51,7 @@ export interface IPSpecProps {
    */
   readonly attachment?: IPAttachmentProps;
   /**
-   * Rates for the traffic of a floating address with the outside; absent means no limit.
+   * Rates for the traffic of a floating address with the outside. The default is no limit.
    */
   readonly qos?: OutsideQoSProps;
 }
@@ -67,19 +67,19 @@ export interface IPVirtualProps {
 }
 
 /**
- * The pod or virtual machine that gets the addresses; absent means that they stay reserved.
+ * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
  */
 export interface IPTargetProps {
   /**
-   * The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
+   * The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
-   * Its name, in the namespace of this IP; it need not exist yet.
+   * The name of the target, in the namespace of this IP object. The target need not exist yet.
    */
   readonly name: string;
   /**
-   * Its uid; only the controller writes it.
+   * The uid of the target. Only the controller writes this field.
    */
   readonly uid?: string;
 }
@@ -111,11 +111,11 @@ export interface IPAttachmentProps {
  */
 export interface PodRouteProps {
   /**
-   * The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+   * The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
    */
   readonly destination: string;
   /**
-   * The next hop, an address of the Subnet; absent means the Subnet's router.
+   * The next hop, an address of the Subnet. The default is the Subnet's router.
    */
   readonly nextHop?: string;
 }
@@ -145,7 +145,7 @@ export interface PodVhostUserProps {
 }
 
 /**
- * Rates for the traffic of a floating address with the outside; absent means no limit.
+ * Rates for the traffic of a floating address with the outside. The default is no limit.
  */
 export interface OutsideQoSProps {
   /**
@@ -167,7 +167,7 @@ export interface OutsideRateLimitProps {
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once; absent means half a second of the rate.
+   * Bits that may pass at once. The default is half a second of the rate.
    */
   readonly burst?: string;
 }

@@ -15,7 +15,7 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly subnet?: Subnet | string;
   /**
-   * Networks; every address in them may be assigned.
+   * The pool's ranges in CIDR notation. Every address in them may be assigned.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -23,29 +23,29 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly ranges?: readonly string[];
   /**
-   * The Services that may have an address from here, by their labels; absent means all.
+   * The Services that may have an address from here, by their labels. The default is all.
    */
   readonly serviceSelector?: LabelSelector;
   /**
-   * The namespaces whose Services may have an address from here, by their labels; absent means all.
+   * The namespaces whose Services may have an address from here, by their labels. The default is all.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
+   * Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * What one namespace may take from cidrs and ranges; absent means no limit.
+   * What one namespace may take from cidrs and ranges. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimitsProps;
 }
 
 /**
- * What one namespace may take from cidrs and ranges; absent means no limit.
+ * What one namespace may take from cidrs and ranges. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimitsProps {
   /**
-   * How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+   * How many Services of one namespace may have addresses from this pool. Services keep their addresses if you lower the limit.
    */
   readonly addressesPerNamespace?: number;
 }
@@ -58,7 +58,7 @@ export interface LoadBalancerIPPoolProps {
   readonly spec: LoadBalancerIPPoolSpecProps;
 }
 
-/** A pool of external addresses for Services of type LoadBalancer: of an External Subnet, where a Gateway serves them, or ranges that routers outside send to the nodes. */
+/** A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes. */
 export class LoadBalancerIPPool extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'LoadBalancerIPPool';

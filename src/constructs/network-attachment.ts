@@ -15,11 +15,11 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
+   * The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
    */
   readonly interface: string;
   /**
-   * The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
+   * The Subnet of the additional interface, in any Vpc. The Subnet's allowedNamespaces must include this namespace.
    */
   readonly subnet?: Subnet | string;
   /**
@@ -39,7 +39,7 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly services?: readonly string[];
   /**
-   * What the interface is; absent means a virtual Ethernet pair.
+   * The type of device behind the interface. The default is a virtual Ethernet pair.
    */
   readonly device?: PodDeviceProps;
 }
@@ -49,17 +49,17 @@ export interface NetworkAttachmentSpecProps {
  */
 export interface PodRouteProps {
   /**
-   * The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+   * The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
    */
   readonly destination: string;
   /**
-   * The next hop, an address of the Subnet; absent means the Subnet's router.
+   * The next hop, an address of the Subnet. The default is the Subnet's router.
    */
   readonly nextHop?: string;
 }
 
 /**
- * What the interface is; absent means a virtual Ethernet pair.
+ * The type of device behind the interface. The default is a virtual Ethernet pair.
  */
 export interface PodDeviceProps {
   /**

@@ -14,11 +14,11 @@ export interface NetworkConfigSpecProps {
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
   /**
-   * Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled.
+   * Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled.
    */
   readonly encryption?: 'Enabled' | 'Disabled';
   /**
-   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
    */
   readonly hybridOverlay?: HybridOverlayProps;
   /**
@@ -26,7 +26,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly clusterName?: string;
   /**
-   * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
+   * The MTU of the network between the nodes, including tunnel headers. If omitted, the agents detect it.
    */
   readonly mtu?: number;
   /**
@@ -50,7 +50,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly quarantineSeconds?: number;
   /**
-   * Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy.
+   * With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
@@ -62,15 +62,15 @@ export interface NetworkConfigSpecProps {
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
+   * Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
-   * How many connections each interface of a pod may have in its node's connection table, on the kernel's datapath; 0 means no limit, absent a limit only while the table is nearly full.
+   * The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
    */
   readonly connectionsPerPod?: number;
   /**
-   * The clusterServices of Vpcs that do not set the field; absent means none.
+   * The clusterServices of Vpcs that do not set the field. The default is none.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -78,7 +78,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly dns?: NetworkConfigDnsProps;
   /**
-   * The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+   * The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
    */
   readonly flowHistoryMinutes?: number;
   /**
@@ -90,17 +90,17 @@ export interface NetworkConfigSpecProps {
    */
   readonly mirroring?: NetworkConfigMirroringProps;
   /**
-   * Where the OVN databases are; absent means the controller's and agents' own settings.
+   * Where the OVN databases are. The default is the controller's and agents' own settings.
    */
   readonly database?: NetworkConfigDatabaseProps;
 }
 
 /**
- * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+ * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
  */
 export interface HybridOverlayProps {
   /**
-   * The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+   * The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
    */
   readonly agent?: 'Flannel' | 'OVNKubernetes';
   /**
@@ -108,7 +108,7 @@ export interface HybridOverlayProps {
    */
   readonly subnet?: string;
   /**
-   * The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+   * The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
    */
   readonly vni?: number;
   /**
@@ -120,7 +120,7 @@ export interface HybridOverlayProps {
    */
   readonly endpoints?: readonly HybridOverlayEndpointProps[];
   /**
-   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied.
+   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -160,7 +160,7 @@ export interface NetworkConfigDnsProps {
    */
   readonly clusterDomain?: string;
   /**
-   * How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead. Default: 3600.
+   * How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
    */
   readonly retentionSeconds?: number;
 }
@@ -192,11 +192,11 @@ export interface NetworkConfigMirroringProps {
    */
   readonly nodeInterfaces?: 'Allowed' | 'Denied';
   /**
-   * The ranges of the collectors that sessions may send to by GRE or ERSPAN; absent means none.
+   * The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
    */
   readonly collectors?: readonly string[];
   /**
-   * The namespaces whose sessions may do so; absent means all.
+   * The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
@@ -204,7 +204,7 @@ export interface NetworkConfigMirroringProps {
    */
   readonly nodeMirror?: NetworkConfigNodeMirrorProps;
   /**
-   * How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+   * The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
    */
   readonly sessionsPerNamespace?: number;
 }
@@ -228,7 +228,7 @@ export interface NetworkConfigNodeMirrorProps {
 }
 
 /**
- * Where the OVN databases are; absent means the controller's and agents' own settings.
+ * Where the OVN databases are. The default is the controller's and agents' own settings.
  */
 export interface NetworkConfigDatabaseProps {
   /**
@@ -253,7 +253,7 @@ export interface NetworkConfigProps {
   readonly spec?: NetworkConfigSpecProps;
 }
 
-/** The installation's settings; there is one, named default. */
+/** The settings of the installation. A cluster has one NetworkConfig, named default. */
 export class NetworkConfig extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NetworkConfig';

@@ -15,7 +15,7 @@ export interface NodeNetworkSpecProps {
    */
   readonly tunnel?: NodeNetworkTunnelProps;
   /**
-   * Denied: no Gateway is placed on this node, for example during maintenance; absent means Allowed.
+   * Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed.
    */
   readonly gateway?: 'Allowed' | 'Denied';
   /**
@@ -27,7 +27,7 @@ export interface NodeNetworkSpecProps {
    */
   readonly bgp?: NodeNetworkBGPSettingsProps;
   /**
-   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
+   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
   /**
@@ -41,15 +41,15 @@ export interface NodeNetworkSpecProps {
  */
 export interface NodeNetworkTunnelProps {
   /**
-   * The node's address that tunnels use; absent means the Node's InternalIP.
+   * The node's address that tunnels use. The default is the Node's InternalIP.
    */
   readonly address?: string;
   /**
-   * The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+   * The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
    */
   readonly externalAddress?: string;
   /**
-   * The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
+   * The encapsulation of the tunnels, which must be the same on all nodes. The default is spec.encapsulation of the NetworkConfig.
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
 }
@@ -91,21 +91,21 @@ export interface NodeNetworkDPDKProps {
    */
   readonly cores: readonly number[];
   /**
-   * The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+   * The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
    */
   readonly memoryGiB?: number;
   /**
-   * How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+   * How long a polling core may sleep while few packets arrive. Packets can be delayed by up to this time. If omitted, the cores never sleep.
    */
   readonly maxSleepMicroseconds?: number;
   /**
-   * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+   * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
    */
   readonly nic?: NodeNetworkDPDKNICProps;
 }
 
 /**
- * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+ * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
  */
 export interface NodeNetworkDPDKNICProps {
   /**
@@ -121,11 +121,11 @@ export interface NodeNetworkDPDKNICProps {
    */
   readonly prefixLength: number;
   /**
-   * The NIC's MTU in bytes; absent means 1500.
+   * The NIC's MTU in bytes. The default is 1500.
    */
   readonly mtu?: number;
   /**
-   * The number of receive queues, which the cores share among them; absent means 1.
+   * The number of receive queues, which the cores share among them. The default is 1.
    */
   readonly queues?: number;
 }

@@ -18,7 +18,7 @@ export interface ProviderNetworkSpecProps {
    */
   readonly uplinks: readonly ProviderNetworkUplinkProps[];
   /**
-   * The MTU of the network, in bytes; absent means the NIC's own MTU.
+   * The MTU of the network, in bytes. The default is the NIC's own MTU.
    */
   readonly mtu?: number;
 }
@@ -28,7 +28,7 @@ export interface ProviderNetworkSpecProps {
  */
 export interface ProviderNetworkUplinkProps {
   /**
-   * The nodes, by their labels; absent means all.
+   * The nodes, by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**

@@ -40,7 +40,7 @@ export interface QoSPolicyIngressProps {
    */
   readonly rate: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
 }
@@ -54,7 +54,7 @@ export interface QoSPolicyEgressProps {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
   /**
@@ -76,11 +76,11 @@ export interface QoSPolicyRuleProps {
    */
   readonly direction: 'Ingress' | 'Egress';
   /**
-   * The peers' ranges; absent means every peer.
+   * The peers' ranges. The default is every peer.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The destination ports; absent means every protocol and port.
+   * The destination ports. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
   /**
@@ -88,7 +88,7 @@ export interface QoSPolicyRuleProps {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
   /**

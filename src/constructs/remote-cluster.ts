@@ -22,11 +22,11 @@ export interface RemoteClusterSpecProps {
    */
   readonly placement?: RemoteClusterPlacementProps;
   /**
-   * The MTU of the network between the clusters, tunnel headers included; absent means that of the network between the nodes.
+   * The MTU of the network between the clusters, including tunnel headers. The default is the MTU between this cluster's nodes.
    */
   readonly mtu?: number;
   /**
-   * Allowed: while this cluster enforces encryption and the other one does not, the link carries clear packets; absent means Denied.
+   * With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -36,7 +36,7 @@ export interface RemoteClusterSpecProps {
  */
 export interface RemoteClusterPlacementProps {
   /**
-   * Selects nodes by their labels; absent means all.
+   * Selects nodes by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -57,7 +57,7 @@ export interface RemoteClusterProps {
   readonly spec: RemoteClusterSpecProps;
 }
 
-/** Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster. */
+/** Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster. */
 export class RemoteCluster extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'RemoteCluster';

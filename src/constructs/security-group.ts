@@ -14,15 +14,15 @@ export interface SecurityGroupSpecProps {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The interfaces of the selected pods that are members; absent means eth0.
+   * The interfaces of the selected pods that are members. The default is eth0.
    */
   readonly interfaces?: readonly string[];
   /**
-   * Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines; absent means none.
+   * Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
    */
   readonly ipSelector?: LabelSelector;
   /**
-   * The connections that members accept; absent means none.
+   * The connections that members accept. The default is none.
    */
   readonly ingress?: readonly SecurityGroupRuleProps[];
   /**
@@ -40,11 +40,11 @@ export interface SecurityGroupRuleProps {
    */
   readonly name: string;
   /**
-   * The other ends of the connections; absent means everybody.
+   * The other ends of the connections. The default is everybody.
    */
   readonly peers?: readonly SecurityGroupPeerProps[];
   /**
-   * The protocols and destination ports; absent means all traffic.
+   * The protocols and destination ports. The default is all traffic.
    */
   readonly ports?: readonly SecurityGroupPortProps[];
 }
@@ -58,7 +58,7 @@ export interface SecurityGroupPeerProps {
    */
   readonly group?: SecurityGroup | string;
   /**
-   * The namespace of that SecurityGroup; absent means the one of this object.
+   * The namespace of the peer's SecurityGroup. The default is this object's namespace.
    */
   readonly namespace?: string;
   /**
@@ -72,11 +72,11 @@ export interface SecurityGroupPeerProps {
  */
 export interface SecurityGroupPortProps {
   /**
-   * The protocol; ICMP is that of IPv4 and IPv6.
+   * The protocol. ICMP also covers ICMPv6.
    */
   readonly protocol: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
   /**
-   * The destination port, or the first of a range; absent means all ports of the protocol.
+   * The destination port, or the first of a range. The default is all ports of the protocol.
    */
   readonly port?: number;
   /**

@@ -17,7 +17,7 @@ export interface SubnetSpecProps {
    */
   readonly type?: 'Overlay' | 'External' | 'Unmanaged';
   /**
-   * The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
+   * The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
    */
   readonly vpc?: Vpc | string;
   /**
@@ -29,7 +29,7 @@ export interface SubnetSpecProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * The router's addresses in this Subnet, at most one of each family: absent means the first address of the range, which stays when the range grows; of an External Subnet they are the physical router's, one of each family.
+   * The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -41,7 +41,7 @@ export interface SubnetSpecProps {
    */
   readonly pools?: readonly SubnetPoolProps[];
   /**
-   * The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+   * The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
    */
   readonly mtu?: number;
   /**
@@ -49,11 +49,11 @@ export interface SubnetSpecProps {
    */
   readonly default?: boolean;
   /**
-   * Serves pods of the namespaces with these labels; absent means none, {} means all.
+   * Selects the namespaces whose pods get their addresses from this Subnet. {} selects all namespaces. If omitted, no namespace is selected.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Of the namespaces that namespaceSelector selects, serves only pods with these labels; absent means all.
+   * Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -65,11 +65,11 @@ export interface SubnetSpecProps {
    */
   readonly allowedNamespaces?: SubnetAllowedNamespacesProps;
   /**
-   * Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * Permits IPs with spec.virtual, whose addresses move between pods; absent means that no namespace may have one here.
+   * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
    */
   readonly virtualIPs?: SubnetVirtualIPsProps;
   /**
@@ -111,11 +111,11 @@ export interface SubnetPhysicalProps {
    */
   readonly providerNetwork: ProviderNetwork | string;
   /**
-   * The addresses of the Vpc's router on this network, at most one of each family; absent means free ones.
+   * The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
    */
   readonly routerAddresses?: readonly string[];
   /**
-   * The VLAN tag of the network on the uplinks; absent means untagged.
+   * The VLAN tag of the network on the uplinks. The default is untagged.
    */
   readonly vlan?: number;
 }
@@ -129,15 +129,15 @@ export interface SubnetPoolProps {
    */
   readonly name: string;
   /**
-   * Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9; a family without a range here comes from outside of all pools.
+   * Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
    */
   readonly ranges: readonly string[];
   /**
-   * The namespaces whose pods get their addresses here; absent means all that the Subnet serves.
+   * The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Of those namespaces, only pods with these labels; absent means all.
+   * Limits the pool to pods with these labels. The default is all pods of the selected namespaces.
    */
   readonly podSelector?: LabelSelector;
 }
@@ -147,7 +147,7 @@ export interface SubnetPoolProps {
  */
 export interface SubnetAllowedNamespacesProps {
   /**
-   * Served: those it serves; Selector: those that selector selects; All; None. Default: "Served".
+   * Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from?: 'Served' | 'Selector' | 'All' | 'None';
   /**
@@ -157,11 +157,11 @@ export interface SubnetAllowedNamespacesProps {
 }
 
 /**
- * Permits IPs with spec.virtual, whose addresses move between pods; absent means that no namespace may have one here.
+ * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
  */
 export interface SubnetVirtualIPsProps {
   /**
-   * The namespaces that may, of those in allowedNamespaces; {} selects all.
+   * The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -171,7 +171,7 @@ export interface SubnetVirtualIPsProps {
  */
 export interface SubnetLimitsProps {
   /**
-   * How many IPs one namespace may have here; absent means no limit.
+   * How many IPs one namespace may have here. The default is no limit.
    */
   readonly addressesPerNamespace?: number;
 }
@@ -203,7 +203,7 @@ export interface SubnetRateLimitProps {
    */
   readonly rate: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
 }
@@ -225,7 +225,7 @@ export interface SubnetEgressProps {
    */
   readonly snat?: 'Enabled' | 'Disabled';
   /**
-   * The addresses of the Gateways that packets leave with, at most one of each family; absent means each Gateway's first.
+   * The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
    */
   readonly snatAddresses?: readonly string[];
   /**
@@ -283,7 +283,7 @@ export interface SubnetDhcpProps {
    */
   readonly dnsServers?: readonly string[];
   /**
-   * The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+   * The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
    */
   readonly searchDomains?: readonly string[];
   /**

@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcClaimSpecProps {
   /**
-   * The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+   * The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
    */
   readonly subnets?: readonly VpcClaimSubnetProps[];
   /**
@@ -18,11 +18,11 @@ export interface VpcClaimSpecProps {
    */
   readonly routes?: readonly VpcClaimRouteProps[];
   /**
-   * The VpcClaims to connect with; a peering is in force while both name each other.
+   * The VpcClaims to peer with. A peering works while both claims name each other.
    */
   readonly peers?: readonly VpcClaimPeerProps[];
   /**
-   * The controller's choices, kept here so that a backup has them; what a user writes is a request.
+   * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
    */
   readonly allocated?: VpcClaimAllocatedProps;
   /**
@@ -44,19 +44,19 @@ export interface VpcClaimSubnetProps {
    */
   readonly name: string;
   /**
-   * The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+   * The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+   * Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
    */
   readonly priority?: number;
   /**
-   * The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+   * The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
    */
   readonly prefixLength?: number;
   /**
-   * Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+   * Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -64,7 +64,7 @@ export interface VpcClaimSubnetProps {
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
-   * The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+   * The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
    */
   readonly allowFrom?: readonly string[];
 }
@@ -100,13 +100,13 @@ export interface VpcClaimPeerProps {
    */
   readonly name: string;
   /**
-   * Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+   * The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
    */
   readonly uid?: string;
 }
 
 /**
- * The controller's choices, kept here so that a backup has them; what a user writes is a request.
+ * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
  */
 export interface VpcClaimAllocatedProps {
   /**
@@ -136,7 +136,7 @@ export interface VpcClaimRangesProps {
    */
   readonly cidrs: readonly string[];
   /**
-   * The router's address in each range; absent means the first one.
+   * The router's address in each range. The default is the first one.
    */
   readonly gateways?: readonly string[];
 }
@@ -149,7 +149,7 @@ export interface VpcClaimProps {
   readonly spec?: VpcClaimSpecProps;
 }
 
-/** A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods. */
+/** A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods. */
 export class VpcClaim extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'VpcClaim';

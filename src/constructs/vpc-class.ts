@@ -12,15 +12,15 @@ import type { Vpc } from './vpc.ts';
  */
 export interface VpcClassSpecProps {
   /**
-   * Where automatic ranges come from; each Subnet gets one of each family in this list.
+   * The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
    */
   readonly ranges: readonly VpcClassRangeProps[];
   /**
-   * Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+   * The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
    */
   readonly ownRanges?: readonly string[];
   /**
-   * What one namespace may have; a lower limit takes nothing away.
+   * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
    */
   readonly limits: VpcClassLimitsProps;
   /**
@@ -32,11 +32,11 @@ export interface VpcClassSpecProps {
    */
   readonly subnet?: VpcClassSubnetProps;
   /**
-   * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+   * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
    */
   readonly gateway?: VpcClassGatewayProps;
   /**
-   * The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+   * A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
    */
   readonly sharedVpc?: Vpc | string;
   /**
@@ -44,7 +44,7 @@ export interface VpcClassSpecProps {
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
   /**
-   * Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All.
+   * With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
@@ -68,7 +68,7 @@ export interface VpcClassRangeProps {
 }
 
 /**
- * What one namespace may have; a lower limit takes nothing away.
+ * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
  */
 export interface VpcClassLimitsProps {
   /**
@@ -84,7 +84,7 @@ export interface VpcClassLimitsProps {
    */
   readonly ipv4Addresses: number;
   /**
-   * Entries in peers of all its claims; absent means none.
+   * The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
    */
   readonly peerings?: number;
 }
@@ -94,7 +94,7 @@ export interface VpcClassLimitsProps {
  */
 export interface VpcClassVpcProps {
   /**
-   * The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+   * The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -120,11 +120,11 @@ export interface VpcClassSubnetProps {
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
-   * Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+   * The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
    */
   readonly mtu?: number;
   /**
@@ -160,7 +160,7 @@ export interface SubnetRateLimitProps {
    */
   readonly rate: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
 }
@@ -182,7 +182,7 @@ export interface SubnetDhcpProps {
    */
   readonly dnsServers?: readonly string[];
   /**
-   * The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+   * The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
    */
   readonly searchDomains?: readonly string[];
   /**
@@ -196,13 +196,13 @@ export interface SubnetDhcpProps {
  */
 export interface SubnetLimitsProps {
   /**
-   * How many IPs one namespace may have here; absent means no limit.
+   * How many IPs one namespace may have here. The default is no limit.
    */
   readonly addressesPerNamespace?: number;
 }
 
 /**
- * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+ * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
  */
 export interface VpcClassGatewayProps {
   /**
@@ -214,7 +214,7 @@ export interface VpcClassGatewayProps {
    */
   readonly placement?: GatewayPlacementProps;
   /**
-   * Rates for the traffic with the outside; absent means no limit.
+   * Rates for the traffic with the outside. The default is no limit.
    */
   readonly qos?: OutsideQoSProps;
 }
@@ -224,7 +224,7 @@ export interface VpcClassGatewayProps {
  */
 export interface VpcClassExternalProps {
   /**
-   * The External Subnet; a Gateway that exists stays on its own.
+   * The External Subnet for new Gateways. Changing it does not move existing Gateways.
    */
   readonly subnet?: Subnet | string;
   /**
@@ -238,7 +238,7 @@ export interface VpcClassExternalProps {
  */
 export interface GatewayPlacementProps {
   /**
-   * Selects nodes by their labels; absent means all.
+   * Selects nodes by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -250,13 +250,13 @@ export interface GatewayPlacementProps {
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
+   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
 
 /**
- * Rates for the traffic with the outside; absent means no limit.
+ * Rates for the traffic with the outside. The default is no limit.
  */
 export interface OutsideQoSProps {
   /**
@@ -278,7 +278,7 @@ export interface OutsideRateLimitProps {
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once; absent means half a second of the rate.
+   * Bits that may pass at once. The default is half a second of the rate.
    */
   readonly burst?: string;
 }

@@ -20,7 +20,7 @@ export interface VpcPeeringSpecProps {
    */
   readonly peer: Vpc | string;
   /**
-   * The RemoteCluster that has the second Vpc; absent means this cluster.
+   * The RemoteCluster that has the second Vpc. The default is this cluster.
    */
   readonly cluster?: RemoteCluster | string;
   /**

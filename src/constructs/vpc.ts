@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcSpecProps {
   /**
-   * Gives each node a port in this Vpc, so that nodes reach its pods and its pods reach nodes; absent means no node is attached.
+   * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
    */
   readonly nodeAttachment?: VpcNodeAttachmentProps;
   /**
@@ -22,15 +22,15 @@ export interface VpcSpecProps {
    */
   readonly policyRoutes?: readonly VpcPolicyRouteProps[];
   /**
-   * Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS; absent means those of the NetworkConfig, an empty list none.
+   * Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS. The default is clusterServices of the NetworkConfig. An empty list allows no Service.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server; absent means none.
+   * Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
-   * Which pods receive IP multicast: with Flooded, the default, all in the Subnet of the sender, with Joined those of the Vpc that joined the group.
+   * Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
    */
   readonly multicast?: 'Flooded' | 'Joined';
   /**
@@ -52,11 +52,11 @@ export interface VpcSpecProps {
 }
 
 /**
- * Gives each node a port in this Vpc, so that nodes reach its pods and its pods reach nodes; absent means no node is attached.
+ * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
  */
 export interface VpcNodeAttachmentProps {
   /**
-   * The ranges of the nodes' addresses in this Vpc, at most one of each family; absent means spec.joinCidrs of the NetworkConfig.
+   * The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -78,7 +78,7 @@ export interface VpcStaticRouteProps {
    */
   readonly destination?: string;
   /**
-   * Matches packets from this range; with a longer prefix than that of a Subnet or of the nodes' join network it goes before them, which a policyRoute with action Reroute does not.
+   * Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
    */
   readonly source?: string;
   /**
@@ -90,7 +90,7 @@ export interface VpcStaticRouteProps {
    */
   readonly blackhole?: boolean;
   /**
-   * Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+   * Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created.
    */
   readonly forwarding?: boolean;
 }
@@ -108,15 +108,15 @@ export interface VpcPolicyRouteProps {
    */
   readonly priority: number;
   /**
-   * Matches packets from these ranges; absent means from anywhere.
+   * Matches packets from these ranges. The default is every source.
    */
   readonly sources?: readonly string[];
   /**
-   * Matches packets to these ranges; absent means to anywhere.
+   * Matches packets to these ranges. The default is every destination.
    */
   readonly destinations?: readonly string[];
   /**
-   * Matches packets to these destination ports; absent means every protocol and port.
+   * Matches packets to these destination ports. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
   /**

@@ -71,11 +71,11 @@ spec:
               properties:
                 nodeAttachment:
                   type: object
-                  description: Gives each node a port in this Vpc, so that nodes reach its pods and its pods reach nodes; absent means no node is attached.
+                  description: Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
                   properties:
                     cidrs:
                       type: array
-                      description: The ranges of the nodes' addresses in this Vpc, at most one of each family; absent means spec.joinCidrs of the NetworkConfig.
+                      description: The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -136,7 +136,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets from this range; with a longer prefix than that of a Subnet or of the nodes' join network it goes before them, which a policyRoute with action Reroute does not.
+                        description: Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -169,7 +169,7 @@ spec:
                         description: Drops the packets.
                       forwarding:
                         type: boolean
-                        description: Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+                        description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created."
                     required:
                       - name
                     x-kubernetes-validations:
@@ -215,7 +215,7 @@ spec:
                         maximum: 1000
                       sources:
                         type: array
-                        description: Matches packets from these ranges; absent means from anywhere.
+                        description: Matches packets from these ranges. The default is every source.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -233,7 +233,7 @@ spec:
                         x-kubernetes-list-type: set
                       destinations:
                         type: array
-                        description: Matches packets to these ranges; absent means to anywhere.
+                        description: Matches packets to these ranges. The default is every destination.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -251,7 +251,7 @@ spec:
                         x-kubernetes-list-type: set
                       ports:
                         type: array
-                        description: Matches packets to these destination ports; absent means every protocol and port.
+                        description: Matches packets to these destination ports. The default is every protocol and port.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -267,7 +267,7 @@ spec:
                                 - SCTP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -333,7 +333,7 @@ spec:
                       message: "holds two policies of the same priority, whose order would be undefined: give each its own priority"
                 clusterServices:
                   type: array
-                  description: Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS; absent means those of the NetworkConfig, an empty list none.
+                  description: Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS. The default is clusterServices of the NetworkConfig. An empty list allows no Service.
                   maxItems: 16
                   items:
                     type: object
@@ -364,7 +364,7 @@ spec:
                     - name
                 servicesForNodes:
                   type: array
-                  description: Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server; absent means none.
+                  description: Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
                   maxItems: 16
                   items:
                     type: object
@@ -395,7 +395,7 @@ spec:
                     - name
                 multicast:
                   type: string
-                  description: "Which pods receive IP multicast: with Flooded, the default, all in the Subnet of the sender, with Joined those of the Vpc that joined the group."
+                  description: Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
                   enum:
                     - Flooded
                     - Joined
@@ -496,7 +496,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -601,7 +601,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -655,7 +655,7 @@ spec:
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: The part of joinCidrs behind which nodes hide the clients that they forward; absent unless policyEnforcement is Strict.
+                  description: The part of joinCidrs that nodes use for the SNAT of external clients. It is present only if policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string
@@ -837,7 +837,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 cluster:
                   type: string
-                  description: The RemoteCluster that has the second Vpc; absent means this cluster.
+                  description: The RemoteCluster that has the second Vpc. The default is this cluster.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -951,7 +951,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 link:
@@ -1121,7 +1121,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster.
+          description: Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster.
           properties:
             apiVersion:
               type: string
@@ -1158,7 +1158,7 @@ spec:
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels; absent means all.
+                      description: Selects nodes by their labels. The default is all.
                       properties:
                         matchLabels:
                           type: object
@@ -1198,7 +1198,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -1240,12 +1240,12 @@ spec:
                           message: "holds a node twice: write each once"
                 mtu:
                   type: integer
-                  description: The MTU of the network between the clusters, tunnel headers included; absent means that of the network between the nodes.
+                  description: The MTU of the network between the clusters, including tunnel headers. The default is the MTU between this cluster's nodes.
                   minimum: 1350
                   maximum: 9216
                 clearTraffic:
                   type: string
-                  description: "Allowed: while this cluster enforces encryption and the other one does not, the link carries clear packets; absent means Denied."
+                  description: With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
                   enum:
                     - Allowed
                     - Denied
@@ -1307,7 +1307,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -1366,7 +1366,7 @@ spec:
                       maximum: 65535
                     encryption:
                       type: string
-                      description: "Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt."
+                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
                       enum:
                         - Required
                         - Preferred
@@ -1600,7 +1600,7 @@ spec:
                       maximum: 65535
                     encryption:
                       type: string
-                      description: "Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt."
+                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
                       enum:
                         - Required
                         - Preferred
@@ -1937,7 +1937,7 @@ spec:
                       message: "can't be changed: create another Subnet of the other type"
                 vpc:
                   type: string
-                  description: The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
+                  description: The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -1957,7 +1957,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     routerAddresses:
                       type: array
-                      description: The addresses of the Vpc's router on this network, at most one of each family; absent means free ones.
+                      description: The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -1978,7 +1978,7 @@ spec:
                           message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address"
                     vlan:
                       type: integer
-                      description: The VLAN tag of the network on the uplinks; absent means untagged.
+                      description: The VLAN tag of the network on the uplinks. The default is untagged.
                       minimum: 1
                       maximum: 4094
                   required:
@@ -2010,7 +2010,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: "The router's addresses in this Subnet, at most one of each family: absent means the first address of the range, which stays when the range grows; of an External Subnet they are the physical router's, one of each family."
+                  description: The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -2070,7 +2070,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9; a family without a range here comes from outside of all pools.
+                        description: Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -2092,7 +2092,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       namespaceSelector:
                         type: object
-                        description: The namespaces whose pods get their addresses here; absent means all that the Subnet serves.
+                        description: The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
                         properties:
                           matchLabels:
                             type: object
@@ -2132,7 +2132,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -2152,7 +2152,7 @@ spec:
                             x-kubernetes-list-type: atomic
                       podSelector:
                         type: object
-                        description: Of those namespaces, only pods with these labels; absent means all.
+                        description: Limits the pool to pods with these labels. The default is all pods of the selected namespaces.
                         properties:
                           matchLabels:
                             type: object
@@ -2192,7 +2192,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -2222,7 +2222,7 @@ spec:
                       message: "contains two pools with the same name: give each pool its own name"
                 mtu:
                   type: integer
-                  description: The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+                  description: The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
                   minimum: 1280
                   maximum: 9216
                 default:
@@ -2230,7 +2230,7 @@ spec:
                   description: Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
                 namespaceSelector:
                   type: object
-                  description: Serves pods of the namespaces with these labels; absent means none, {} means all.
+                  description: Selects the namespaces whose pods get their addresses from this Subnet. {} selects all namespaces. If omitted, no namespace is selected.
                   properties:
                     matchLabels:
                       type: object
@@ -2270,7 +2270,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -2290,7 +2290,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Of the namespaces that namespaceSelector selects, serves only pods with these labels; absent means all.
+                  description: Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -2330,7 +2330,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -2362,7 +2362,7 @@ spec:
                   properties:
                     from:
                       type: string
-                      description: "Served: those it serves; Selector: those that selector selects; All; None."
+                      description: Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -2411,7 +2411,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -2436,7 +2436,7 @@ spec:
                       message: "selector needs from: Selector: write from: Selector, or remove selector"
                 retain:
                   type: string
-                  description: "Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted."
+                  description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
                   default: Never
                   enum:
                     - Never
@@ -2445,11 +2445,11 @@ spec:
                     - StatefulSetsAndVirtualMachines
                 virtualIPs:
                   type: object
-                  description: Permits IPs with spec.virtual, whose addresses move between pods; absent means that no namespace may have one here.
+                  description: Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
                   properties:
                     namespaceSelector:
                       type: object
-                      description: The namespaces that may, of those in allowedNamespaces; {} selects all.
+                      description: The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -2489,7 +2489,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -2515,7 +2515,7 @@ spec:
                   properties:
                     addressesPerNamespace:
                       type: integer
-                      description: How many IPs one namespace may have here; absent means no limit.
+                      description: How many IPs one namespace may have here. The default is no limit.
                       minimum: 1
                       maximum: 1000000
                 qos:
@@ -2538,7 +2538,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits; absent means half a second at the full rate.
+                          description: The burst size in bits. The default is half a second at the full rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -2560,7 +2560,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits; absent means half a second at the full rate.
+                          description: The burst size in bits. The default is half a second at the full rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -2614,7 +2614,7 @@ spec:
                         - Disabled
                     snatAddresses:
                       type: array
-                      description: The addresses of the Gateways that packets leave with, at most one of each family; absent means each Gateway's first.
+                      description: The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -2719,7 +2719,7 @@ spec:
                                     - SCTP
                                 port:
                                   type: integer
-                                  description: The destination port, or the first of a range; absent means all ports of the protocol.
+                                  description: The destination port, or the first of a range. The default is all ports of the protocol.
                                   minimum: 1
                                   maximum: 65535
                                 endPort:
@@ -2781,7 +2781,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     searchDomains:
                       type: array
-                      description: The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+                      description: The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
                       maxItems: 8
                       items:
                         type: string
@@ -2955,7 +2955,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -3067,7 +3067,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 ipv6:
                   type: object
@@ -3090,7 +3090,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 pools:
                   type: array
@@ -3129,7 +3129,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                       ipv6:
                         type: object
@@ -3152,7 +3152,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                     required:
                       - name
@@ -3289,7 +3289,7 @@ spec:
               properties:
                 ranges:
                   type: array
-                  description: Where automatic ranges come from; each Subnet gets one of each family in this list.
+                  description: The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -3331,7 +3331,7 @@ spec:
                       message: "has two sizes for one family: write the same prefixLength in both"
                 ownRanges:
                   type: array
-                  description: Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+                  description: The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -3349,7 +3349,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: What one namespace may have; a lower limit takes nothing away.
+                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
                   properties:
                     claims:
                       type: integer
@@ -3371,7 +3371,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: Entries in peers of all its claims; absent means none.
+                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -3385,7 +3385,7 @@ spec:
                   properties:
                     clusterServices:
                       type: array
-                      description: The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+                      description: The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
                       maxItems: 16
                       items:
                         type: object
@@ -3462,7 +3462,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits; absent means half a second at the full rate.
+                              description: The burst size in bits. The default is half a second at the full rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3484,7 +3484,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits; absent means half a second at the full rate.
+                              description: The burst size in bits. The default is half a second at the full rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3538,7 +3538,7 @@ spec:
                           x-kubernetes-list-type: atomic
                         searchDomains:
                           type: array
-                          description: The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+                          description: The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
                           maxItems: 8
                           items:
                             type: string
@@ -3568,7 +3568,7 @@ spec:
                           x-kubernetes-list-type: atomic
                     retain:
                       type: string
-                      description: "Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted."
+                      description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
                       default: Never
                       enum:
                         - Never
@@ -3577,7 +3577,7 @@ spec:
                         - StatefulSetsAndVirtualMachines
                     mtu:
                       type: integer
-                      description: The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+                      description: The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
                       minimum: 1280
                       maximum: 9216
                     limits:
@@ -3586,12 +3586,12 @@ spec:
                       properties:
                         addressesPerNamespace:
                           type: integer
-                          description: How many IPs one namespace may have here; absent means no limit.
+                          description: How many IPs one namespace may have here. The default is no limit.
                           minimum: 1
                           maximum: 1000000
                 gateway:
                   type: object
-                  description: Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+                  description: Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
                   properties:
                     external:
                       type: object
@@ -3599,7 +3599,7 @@ spec:
                       properties:
                         subnet:
                           type: string
-                          description: The External Subnet; a Gateway that exists stays on its own.
+                          description: The External Subnet for new Gateways. Changing it does not move existing Gateways.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3619,7 +3619,7 @@ spec:
                       properties:
                         nodeSelector:
                           type: object
-                          description: Selects nodes by their labels; absent means all.
+                          description: Selects nodes by their labels. The default is all.
                           properties:
                             matchLabels:
                               type: object
@@ -3659,7 +3659,7 @@ spec:
                                       - DoesNotExist
                                   values:
                                     type: array
-                                    description: The values of In and NotIn; absent otherwise.
+                                    description: The values for the operators In and NotIn. Omit them for other operators.
                                     maxItems: 32
                                     items:
                                       type: string
@@ -3701,13 +3701,13 @@ spec:
                               message: "holds a node twice: write each once"
                         failback:
                           type: string
-                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always."
+                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
                           enum:
                             - Always
                             - Never
                     qos:
                       type: object
-                      description: Rates for the traffic with the outside; absent means no limit.
+                      description: Rates for the traffic with the outside. The default is no limit.
                       properties:
                         ingress:
                           type: object
@@ -3723,7 +3723,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once; absent means half a second of the rate.
+                              description: Bits that may pass at once. The default is half a second of the rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3745,7 +3745,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once; absent means half a second of the rate.
+                              description: Bits that may pass at once. The default is half a second of the rate.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3761,7 +3761,7 @@ spec:
                       message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
                 sharedVpc:
                   type: string
-                  description: The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+                  description: A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3813,7 +3813,7 @@ spec:
                                 - SCTP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -3835,7 +3835,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: "Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All."
+                  description: With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
                   enum:
                     - All
                     - Additional
@@ -3895,7 +3895,7 @@ spec:
                                       - DoesNotExist
                                   values:
                                     type: array
-                                    description: The values of In and NotIn; absent otherwise.
+                                    description: The values for the operators In and NotIn. Omit them for other operators.
                                     maxItems: 32
                                     items:
                                       type: string
@@ -3989,7 +3989,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 claims:
@@ -4088,7 +4088,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods.
+          description: A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods.
           properties:
             apiVersion:
               type: string
@@ -4105,7 +4105,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                  description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -4124,7 +4124,7 @@ spec:
                             message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                       podSelector:
                         type: object
-                        description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                        description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
                         properties:
                           matchLabels:
                             type: object
@@ -4164,7 +4164,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -4184,19 +4184,19 @@ spec:
                             x-kubernetes-list-type: atomic
                       priority:
                         type: integer
-                        description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                        description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
                         format: int32
                         minimum: 0
                         maximum: 1000
                       prefixLength:
                         type: integer
-                        description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                        description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
                         format: int32
                         minimum: 8
                         maximum: 29
                       cidrs:
                         type: array
-                        description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                        description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
                         minItems: 1
                         maxItems: 2
                         items:
@@ -4228,7 +4228,7 @@ spec:
                           - None
                       allowFrom:
                         type: array
-                        description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                        description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
                         maxItems: 16
                         items:
                           type: string
@@ -4309,7 +4309,7 @@ spec:
                       message: "has two routes to one destination: write one with all next hops"
                 peers:
                   type: array
-                  description: The VpcClaims to connect with; a peering is in force while both name each other.
+                  description: The VpcClaims to peer with. A peering works while both claims name each other.
                   maxItems: 16
                   items:
                     type: object
@@ -4333,7 +4333,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                         maxLength: 160
                     required:
                       - namespace
@@ -4344,7 +4344,7 @@ spec:
                     - name
                 allocated:
                   type: object
-                  description: The controller's choices, kept here so that a backup has them; what a user writes is a request.
+                  description: The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
                   properties:
                     subnets:
                       type: array
@@ -4389,7 +4389,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range; absent means the first one.
+                            description: The router's address in each range. The default is the first one.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4452,7 +4452,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                             maxLength: 160
                         required:
                           - namespace
@@ -4542,7 +4542,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -4578,7 +4578,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                         maxLength: 160
                     required:
                       - namespace
@@ -4658,7 +4658,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                       ipv6:
                         type: object
@@ -4681,7 +4681,7 @@ spec:
                             maxLength: 39
                           lastAllocated:
                             type: string
-                            description: The address given last; the next one is looked for after it.
+                            description: The address that was allocated last. The search for a free address continues after it.
                             maxLength: 39
                     required:
                       - name
@@ -4703,7 +4703,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: What one namespace may have; a lower limit takes nothing away.
+                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
                   properties:
                     claims:
                       type: integer
@@ -4725,7 +4725,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: Entries in peers of all its claims; absent means none.
+                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -4784,7 +4784,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range; absent means the first one.
+                            description: The router's address in each range. The default is the first one.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4806,7 +4806,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+                      description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -4825,7 +4825,7 @@ spec:
                                 message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                           podSelector:
                             type: object
-                            description: The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+                            description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
                             properties:
                               matchLabels:
                                 type: object
@@ -4865,7 +4865,7 @@ spec:
                                         - DoesNotExist
                                     values:
                                       type: array
-                                      description: The values of In and NotIn; absent otherwise.
+                                      description: The values for the operators In and NotIn. Omit them for other operators.
                                       maxItems: 32
                                       items:
                                         type: string
@@ -4885,19 +4885,19 @@ spec:
                                 x-kubernetes-list-type: atomic
                           priority:
                             type: integer
-                            description: Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+                            description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
                             format: int32
                             minimum: 0
                             maximum: 1000
                           prefixLength:
                             type: integer
-                            description: The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+                            description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
                             format: int32
                             minimum: 8
                             maximum: 29
                           cidrs:
                             type: array
-                            description: Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+                            description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4929,7 +4929,7 @@ spec:
                               - None
                           allowFrom:
                             type: array
-                            description: The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+                            description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
                             maxItems: 16
                             items:
                               type: string
@@ -5010,7 +5010,7 @@ spec:
                           message: "has two routes to one destination: write one with all next hops"
                     peers:
                       type: array
-                      description: The VpcClaims to connect with; a peering is in force while both name each other.
+                      description: The VpcClaims to peer with. A peering works while both claims name each other.
                       maxItems: 16
                       items:
                         type: object
@@ -5034,7 +5034,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
                             maxLength: 160
                         required:
                           - namespace
@@ -5269,7 +5269,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -5291,7 +5291,7 @@ spec:
                     - podSelector
                 addresses:
                   type: array
-                  description: The addresses, at most one of each family; a family of the Subnet that is not given is allocated.
+                  description: The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -5322,11 +5322,11 @@ spec:
                       message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
                 target:
                   type: object
-                  description: The pod or virtual machine that gets the addresses; absent means that they stay reserved.
+                  description: The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
                   properties:
                     kind:
                       type: string
-                      description: The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
+                      description: The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -5336,7 +5336,7 @@ spec:
                         - IP
                     name:
                       type: string
-                      description: Its name, in the namespace of this IP; it need not exist yet.
+                      description: The name of the target, in the namespace of this IP object. The target need not exist yet.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -5344,7 +5344,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     uid:
                       type: string
-                      description: Its uid; only the controller writes it.
+                      description: The uid of the target. Only the controller writes this field.
                       minLength: 1
                       maxLength: 64
                   required:
@@ -5393,7 +5393,7 @@ spec:
                         properties:
                           destination:
                             type: string
-                            description: The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+                            description: The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -5405,7 +5405,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           nextHop:
                             type: string
-                            description: The next hop, an address of the Subnet; absent means the Subnet's router.
+                            description: The next hop, an address of the Subnet. The default is the Subnet's router.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isIP(self)
@@ -5455,7 +5455,7 @@ spec:
                           message: "must say one thing: write either resource or vhostUser"
                 qos:
                   type: object
-                  description: Rates for the traffic of a floating address with the outside; absent means no limit.
+                  description: Rates for the traffic of a floating address with the outside. The default is no limit.
                   properties:
                     ingress:
                       type: object
@@ -5471,7 +5471,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -5493,7 +5493,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -5592,7 +5592,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -5723,7 +5723,7 @@ spec:
                         properties:
                           destination:
                             type: string
-                            description: The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+                            description: The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -5735,7 +5735,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           nextHop:
                             type: string
-                            description: The next hop, an address of the Subnet; absent means the Subnet's router.
+                            description: The next hop, an address of the Subnet. The default is the Subnet's router.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isIP(self)
@@ -5888,7 +5888,7 @@ spec:
                   properties:
                     subnet:
                       type: string
-                      description: The Subnet of type External that its addresses are of.
+                      description: The External Subnet from which the Gateway gets its addresses.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -5898,7 +5898,7 @@ spec:
                           message: "can't be changed: create another Gateway on the other Subnet"
                     addresses:
                       type: array
-                      description: The addresses, of each family the first is the router's and the one that Subnets leave with by default; a family of the External Subnet that is not given is allocated.
+                      description: The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -5919,7 +5919,7 @@ spec:
                           message: "holds an address twice: write each once"
                     nextHops:
                       type: array
-                      description: The physical routers that share the outgoing traffic; absent means gateways of the External Subnet.
+                      description: The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -5956,7 +5956,7 @@ spec:
                       message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
-                  description: "Where floating addresses are translated; Centralized: on the active node of the Gateway; Distributed: on the pod's node, if that has a NIC of its own in the physical network and the pod answers for no Service of this Gateway."
+                  description: Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway.
                   default: Centralized
                   enum:
                     - Centralized
@@ -5969,7 +5969,7 @@ spec:
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels; absent means all.
+                      description: Selects nodes by their labels. The default is all.
                       properties:
                         matchLabels:
                           type: object
@@ -6009,7 +6009,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -6051,13 +6051,13 @@ spec:
                           message: "holds a node twice: write each once"
                     failback:
                       type: string
-                      description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always."
+                      description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
                       enum:
                         - Always
                         - Never
                 qos:
                   type: object
-                  description: Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+                  description: Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
                   properties:
                     ingress:
                       type: object
@@ -6073,7 +6073,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -6095,7 +6095,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once; absent means half a second of the rate.
+                          description: Bits that may pass at once. The default is half a second of the rate.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -6171,7 +6171,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -6378,7 +6378,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -6398,7 +6398,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Selects pods in these namespaces; absent means all pods.
+                  description: Selects pods in these namespaces. The default is all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -6438,7 +6438,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -6464,7 +6464,7 @@ spec:
                   maximum: 1000
                 destinations:
                   type: array
-                  description: The destinations that this Egress applies to; absent means every destination outside the Vpc.
+                  description: The destinations that this Egress applies to. The default is every destination outside the Vpc.
                   minItems: 1
                   maxItems: 32
                   items:
@@ -6482,7 +6482,7 @@ spec:
                   x-kubernetes-list-type: set
                 gateways:
                   type: array
-                  description: The Gateways, all of the same Vpc, whose pods alone are selected; the ready Gateways with the smallest priority share the traffic.
+                  description: The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
                   minItems: 1
                   maxItems: 4
                   items:
@@ -6526,7 +6526,7 @@ spec:
                     - name
                 snatAddresses:
                   type: array
-                  description: The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
+                  description: The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -6613,7 +6613,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -6795,7 +6795,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -6815,7 +6815,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
+                  description: The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'
@@ -6824,7 +6824,7 @@ spec:
                       message: "can't be changed, because pods have the interface: create another NetworkAttachment for the other interface"
                 subnet:
                   type: string
-                  description: The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
+                  description: The Subnet of the additional interface, in any Vpc. The Subnet's allowedNamespaces must include this namespace.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -6854,7 +6854,7 @@ spec:
                     properties:
                       destination:
                         type: string
-                        description: The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+                        description: The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -6866,7 +6866,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       nextHop:
                         type: string
-                        description: The next hop, an address of the Subnet; absent means the Subnet's router.
+                        description: The next hop, an address of the Subnet. The default is the Subnet's router.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isIP(self)
@@ -6901,7 +6901,7 @@ spec:
                   x-kubernetes-list-type: set
                 device:
                   type: object
-                  description: What the interface is; absent means a virtual Ethernet pair.
+                  description: The type of device behind the interface. The default is a virtual Ethernet pair.
                   properties:
                     resource:
                       type: string
@@ -7001,7 +7001,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 editedAt:
@@ -7165,7 +7165,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -7203,7 +7203,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits; absent means half a second at the full rate.
+                      description: The burst size in bits. The default is half a second at the full rate.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -7225,7 +7225,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits; absent means half a second at the full rate.
+                      description: The burst size in bits. The default is half a second at the full rate.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -7265,7 +7265,7 @@ spec:
                           - Egress
                       cidrs:
                         type: array
-                        description: The peers' ranges; absent means every peer.
+                        description: The peers' ranges. The default is every peer.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7283,7 +7283,7 @@ spec:
                         x-kubernetes-list-type: set
                       ports:
                         type: array
-                        description: The destination ports; absent means every protocol and port.
+                        description: The destination ports. The default is every protocol and port.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7299,7 +7299,7 @@ spec:
                                 - SCTP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -7325,7 +7325,7 @@ spec:
                             messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                       burst:
                         type: string
-                        description: The burst size in bits; absent means half a second at the full rate.
+                        description: The burst size in bits. The default is half a second at the full rate.
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -7417,7 +7417,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 pods:
@@ -7561,7 +7561,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -7581,7 +7581,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interfaces:
                   type: array
-                  description: The interfaces of the selected pods that are members; absent means eth0.
+                  description: The interfaces of the selected pods that are members. The default is eth0.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -7594,7 +7594,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines; absent means none.
+                  description: Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
                   properties:
                     matchLabels:
                       type: object
@@ -7634,7 +7634,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -7654,7 +7654,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 ingress:
                   type: array
-                  description: The connections that members accept; absent means none.
+                  description: The connections that members accept. The default is none.
                   maxItems: 32
                   items:
                     type: object
@@ -7670,7 +7670,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections; absent means everybody.
+                        description: The other ends of the connections. The default is everybody.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7687,7 +7687,7 @@ spec:
                                   messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                             namespace:
                               type: string
-                              description: The namespace of that SecurityGroup; absent means the one of this object.
+                              description: The namespace of the peer's SecurityGroup. The default is this object's namespace.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7716,7 +7716,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       ports:
                         type: array
-                        description: The protocols and destination ports; absent means all traffic.
+                        description: The protocols and destination ports. The default is all traffic.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7725,7 +7725,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol; ICMP is that of IPv4 and IPv6.
+                              description: The protocol. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -7733,7 +7733,7 @@ spec:
                                 - ICMP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -7775,7 +7775,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections; absent means everybody.
+                        description: The other ends of the connections. The default is everybody.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7792,7 +7792,7 @@ spec:
                                   messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                             namespace:
                               type: string
-                              description: The namespace of that SecurityGroup; absent means the one of this object.
+                              description: The namespace of the peer's SecurityGroup. The default is this object's namespace.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7821,7 +7821,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       ports:
                         type: array
-                        description: The protocols and destination ports; absent means all traffic.
+                        description: The protocols and destination ports. The default is all traffic.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7830,7 +7830,7 @@ spec:
                           properties:
                             protocol:
                               type: string
-                              description: The protocol; ICMP is that of IPv4 and IPv6.
+                              description: The protocol. ICMP also covers ICMPv6.
                               enum:
                                 - TCP
                                 - UDP
@@ -7838,7 +7838,7 @@ spec:
                                 - ICMP
                             port:
                               type: integer
-                              description: The destination port, or the first of a range; absent means all ports of the protocol.
+                              description: The destination port, or the first of a range. The default is all ports of the protocol.
                               minimum: 1
                               maximum: 65535
                             endPort:
@@ -7923,7 +7923,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -8078,7 +8078,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -8189,7 +8189,7 @@ spec:
                       message: "can't be changed: create another session"
                 expiresAfterSeconds:
                   type: integer
-                  description: How long it runs, in seconds, from status.startedAt; may be changed while it runs and after its end.
+                  description: How long the session runs, in seconds after status.startedAt. You can change the value while the session runs, and after it has expired.
                   default: 3600
                   minimum: 10
                   maximum: 604800
@@ -8251,7 +8251,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -8390,7 +8390,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "A pool of external addresses for Services of type LoadBalancer: of an External Subnet, where a Gateway serves them, or ranges that routers outside send to the nodes."
+          description: A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes.
           properties:
             apiVersion:
               type: string
@@ -8414,7 +8414,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 cidrs:
                   type: array
-                  description: Networks; every address in them may be assigned.
+                  description: The pool's ranges in CIDR notation. Every address in them may be assigned.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -8454,7 +8454,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceSelector:
                   type: object
-                  description: The Services that may have an address from here, by their labels; absent means all.
+                  description: The Services that may have an address from here, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -8494,7 +8494,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -8514,7 +8514,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 namespaceSelector:
                   type: object
-                  description: The namespaces whose Services may have an address from here, by their labels; absent means all.
+                  description: The namespaces whose Services may have an address from here, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -8554,7 +8554,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -8574,14 +8574,14 @@ spec:
                       x-kubernetes-list-type: atomic
                 requireLoadBalancerClass:
                   type: boolean
-                  description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
+                  description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: What one namespace may take from cidrs and ranges; absent means no limit.
+                  description: What one namespace may take from cidrs and ranges. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer
-                      description: How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+                      description: How many Services of one namespace may have addresses from this pool. Services keep their addresses if you lower the limit.
                       format: int32
                       minimum: 1
                       maximum: 1000000
@@ -8652,7 +8652,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 ipv4:
@@ -8676,7 +8676,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 ipv6:
                   type: object
@@ -8699,7 +8699,7 @@ spec:
                       maxLength: 39
                     lastAllocated:
                       type: string
-                      description: The address given last; the next one is looked for after it.
+                      description: The address that was allocated last. The search for a free address continues after it.
                       maxLength: 39
                 ranges:
                   type: array
@@ -8810,7 +8810,7 @@ spec:
                     properties:
                       nodeSelector:
                         type: object
-                        description: The nodes, by their labels; absent means all.
+                        description: The nodes, by their labels. The default is all.
                         properties:
                           matchLabels:
                             type: object
@@ -8850,7 +8850,7 @@ spec:
                                     - DoesNotExist
                                 values:
                                   type: array
-                                  description: The values of In and NotIn; absent otherwise.
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
                                   maxItems: 32
                                   items:
                                     type: string
@@ -8896,7 +8896,7 @@ spec:
                       message: "cannot change between NICs and routed: create another ProviderNetwork"
                 mtu:
                   type: integer
-                  description: The MTU of the network, in bytes; absent means the NIC's own MTU.
+                  description: The MTU of the network, in bytes. The default is the NIC's own MTU.
                   minimum: 1280
                   maximum: 9216
               required:
@@ -8960,7 +8960,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 nodes:
@@ -9098,7 +9098,7 @@ spec:
               properties:
                 nodeSelector:
                   type: object
-                  description: The nodes, by their labels; absent means all.
+                  description: The nodes, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -9138,7 +9138,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -9201,7 +9201,7 @@ spec:
                           - IPv6
                       asn:
                         type: integer
-                        description: The router's AS number; the node's own means iBGP, and absent means any other.
+                        description: The router's AS number. If it equals the node's AS number, the session is iBGP. If omitted, the router may have any AS number except the node's.
                         format: int64
                         minimum: 1
                         maximum: 4294967294
@@ -9210,7 +9210,7 @@ spec:
                             message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
                       maxHops:
                         type: integer
-                        description: How many hops away the router may be; absent means that it is a neighbour.
+                        description: How many hops away the router may be. If omitted, it is a neighbour.
                         minimum: 2
                         maximum: 255
                     x-kubernetes-validations:
@@ -9231,7 +9231,7 @@ spec:
                       message: "names a router twice: remove one of the entries"
                 passwordKey:
                   type: string
-                  description: The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5); absent means none.
+                  description: The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[-._A-Za-z0-9]+$')
@@ -9251,7 +9251,7 @@ spec:
                   maximum: 3600
                 announce:
                   type: array
-                  description: What the nodes announce; the first entry that covers a prefix gives its attributes.
+                  description: The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
                   maxItems: 32
                   items:
                     type: object
@@ -9324,7 +9324,7 @@ spec:
                       message: "names a pool, Subnet or network twice: remove one of the entries"
                 maxLearnt:
                   type: integer
-                  description: A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+                  description: The maximum number of routes of one address family that a session accepts. A session that exceeds it is closed for a minute. The default is 150000.
                   minimum: 1
                   maximum: 10000000
                 learnExactly:
@@ -9346,7 +9346,7 @@ spec:
                   x-kubernetes-list-type: set
                 learn:
                   type: array
-                  description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
+                  description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
                   maxItems: 32
                   items:
                     type: string
@@ -9419,7 +9419,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 printed:
@@ -9637,7 +9637,7 @@ spec:
                     - NetFlow
                 collectors:
                   type: array
-                  description: The collectors; each gets everything, by UDP from the nodes' own addresses.
+                  description: The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -9667,7 +9667,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeSelector:
                   type: object
-                  description: The nodes that export, by their labels; absent means all.
+                  description: The nodes that export, by their labels. The default is all.
                   properties:
                     matchLabels:
                       type: object
@@ -9707,7 +9707,7 @@ spec:
                               - DoesNotExist
                           values:
                             type: array
-                            description: The values of In and NotIn; absent otherwise.
+                            description: The values for the operators In and NotIn. Omit them for other operators.
                             maxItems: 32
                             items:
                               type: string
@@ -9727,13 +9727,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: "What the collectors get; absent means Traffic; PolicyDecisions: new connections that policies allow and packets that they drop, with a number for the policy that subnetes decisions explains."
+                  description: What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: The Vpcs whose pods it is about; absent means all that the nodes forward; with content Traffic, the nodes copy every packet of these pods.
+                  description: Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -9747,12 +9747,12 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: One of so many packets is looked at; absent means one of 400, or every one for PolicyDecisions; with Traffic, 1 costs the nodes much.
+                  description: "The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
                   type: integer
-                  description: How often a flow that continues is reported again, in seconds; absent means 60.
+                  description: How often a flow that continues is reported again, in seconds. The default is 60.
                   minimum: 1
                   maximum: 4200
               required:
@@ -9822,7 +9822,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 nodes:
@@ -9940,7 +9940,7 @@ spec:
                   properties:
                     address:
                       type: string
-                      description: The node's address that tunnels use; absent means the Node's InternalIP.
+                      description: The node's address that tunnels use. The default is the Node's InternalIP.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -9952,7 +9952,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     externalAddress:
                       type: string
-                      description: The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+                      description: The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -9964,13 +9964,13 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     encapsulation:
                       type: string
-                      description: The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
+                      description: The encapsulation of the tunnels, which must be the same on all nodes. The default is spec.encapsulation of the NetworkConfig.
                       enum:
                         - Geneve
                         - VXLAN
                 gateway:
                   type: string
-                  description: "Denied: no Gateway is placed on this node, for example during maintenance; absent means Allowed."
+                  description: "Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed."
                   enum:
                     - Allowed
                     - Denied
@@ -10024,7 +10024,7 @@ spec:
                           message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
                 hardwareOffload:
                   type: string
-                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise."
+                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise."
                   enum:
                     - Enabled
                     - Disabled
@@ -10044,17 +10044,17 @@ spec:
                       x-kubernetes-list-type: set
                     memoryGiB:
                       type: integer
-                      description: The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+                      description: The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
                       minimum: 1
                       maximum: 1024
                     maxSleepMicroseconds:
                       type: integer
-                      description: How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+                      description: How long a polling core may sleep while few packets arrive. Packets can be delayed by up to this time. If omitted, the cores never sleep.
                       minimum: 1
                       maximum: 10000
                     nic:
                       type: object
-                      description: A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+                      description: A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
                       properties:
                         pciAddress:
                           type: string
@@ -10077,12 +10077,12 @@ spec:
                           maximum: 127
                         mtu:
                           type: integer
-                          description: The NIC's MTU in bytes; absent means 1500.
+                          description: The NIC's MTU in bytes. The default is 1500.
                           minimum: 1280
                           maximum: 9702
                         queues:
                           type: integer
-                          description: The number of receive queues, which the cores share among them; absent means 1.
+                          description: The number of receive queues, which the cores share among them. The default is 1.
                           minimum: 1
                           maximum: 64
                       required:
@@ -10156,7 +10156,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 chassis:
@@ -10843,7 +10843,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 revision:
@@ -10985,7 +10985,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
               default:
@@ -11109,7 +11109,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 listening:
@@ -11191,7 +11191,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The installation's settings; there is one, named default.
+          description: The settings of the installation. A cluster has one NetworkConfig, named default.
           properties:
             apiVersion:
               type: string
@@ -11234,17 +11234,17 @@ spec:
                     - VXLAN
                 encryption:
                   type: string
-                  description: "Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled."
+                  description: "Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled."
                   enum:
                     - Enabled
                     - Disabled
                 hybridOverlay:
                   type: object
-                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
                   properties:
                     agent:
                       type: string
-                      description: The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+                      description: The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
                       enum:
                         - Flannel
                         - OVNKubernetes
@@ -11259,7 +11259,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     vni:
                       type: integer
-                      description: The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+                      description: The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
                       minimum: 1
                       maximum: 16777215
                     port:
@@ -11345,7 +11345,7 @@ spec:
                           message: "has one address twice: write one entry with all ranges of that endpoint"
                     clearTraffic:
                       type: string
-                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied."
+                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied."
                       enum:
                         - Allowed
                         - Denied
@@ -11373,7 +11373,7 @@ spec:
                       message: "can't be changed, because other clusters know this one by it: delete all RemoteClusters, remove the field, and then write the new name"
                 mtu:
                   type: integer
-                  description: The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
+                  description: The MTU of the network between the nodes, including tunnel headers. If omitted, the agents detect it.
                   minimum: 1280
                   maximum: 9216
                 podCidrs:
@@ -11479,7 +11479,7 @@ spec:
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: "Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy."
+                  description: With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
                   enum:
                     - Strict
                     - Legacy
@@ -11497,18 +11497,18 @@ spec:
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
+                  description: Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
                   enum:
                     - Enabled
                     - Disabled
                 connectionsPerPod:
                   type: integer
-                  description: How many connections each interface of a pod may have in its node's connection table, on the kernel's datapath; 0 means no limit, absent a limit only while the table is nearly full.
+                  description: The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
                   minimum: 0
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The clusterServices of Vpcs that do not set the field; absent means none.
+                  description: The clusterServices of Vpcs that do not set the field. The default is none.
                   maxItems: 16
                   items:
                     type: object
@@ -11582,13 +11582,13 @@ spec:
                           messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
-                      description: How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead.
+                      description: How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies.
                       default: 3600
                       minimum: 60
                       maximum: 604800
                 flowHistoryMinutes:
                   type: integer
-                  description: The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+                  description: The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
                   minimum: 1
                   maximum: 60
                 bfd:
@@ -11632,7 +11632,7 @@ spec:
                         - Denied
                     collectors:
                       type: array
-                      description: The ranges of the collectors that sessions may send to by GRE or ERSPAN; absent means none.
+                      description: The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
                       maxItems: 32
                       items:
                         type: string
@@ -11649,7 +11649,7 @@ spec:
                       x-kubernetes-list-type: set
                     namespaceSelector:
                       type: object
-                      description: The namespaces whose sessions may do so; absent means all.
+                      description: The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -11689,7 +11689,7 @@ spec:
                                   - DoesNotExist
                               values:
                                 type: array
-                                description: The values of In and NotIn; absent otherwise.
+                                description: The values for the operators In and NotIn. Omit them for other operators.
                                 maxItems: 32
                                 items:
                                   type: string
@@ -11753,7 +11753,7 @@ spec:
                                       - DoesNotExist
                                   values:
                                     type: array
-                                    description: The values of In and NotIn; absent otherwise.
+                                    description: The values for the operators In and NotIn. Omit them for other operators.
                                     maxItems: 32
                                     items:
                                       type: string
@@ -11791,13 +11791,13 @@ spec:
                         - nodeSelector
                     sessionsPerNamespace:
                       type: integer
-                      description: How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+                      description: The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
                       format: int32
                       minimum: 0
                       maximum: 1000
                 database:
                   type: object
-                  description: Where the OVN databases are; absent means the controller's and agents' own settings.
+                  description: Where the OVN databases are. The default is the controller's and agents' own settings.
                   properties:
                     northbound:
                       type: array
@@ -11910,7 +11910,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 databaseSchema:
@@ -12414,7 +12414,7 @@ spec:
                     - type
                 observedGeneration:
                   type: integer
-                  description: The metadata.generation that the status speaks of; -1 before the first report.
+                  description: The metadata.generation that this status describes, or -1 before the first report.
                   format: int64
                   minimum: -1
                 answer:

@@ -6,7 +6,7 @@ import type { Resource } from '../resource.ts';
  */
 export interface VpcSpec {
   /**
-   * Gives each node a port in this Vpc, so that nodes reach its pods and its pods reach nodes; absent means no node is attached.
+   * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
    */
   readonly nodeAttachment?: VpcNodeAttachment;
   /**
@@ -18,15 +18,15 @@ export interface VpcSpec {
    */
   readonly policyRoutes?: readonly VpcPolicyRoute[];
   /**
-   * Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS; absent means those of the NetworkConfig, an empty list none.
+   * Services outside this Vpc that its pods can use at their ClusterIP, for example cluster DNS. The default is clusterServices of the NetworkConfig. An empty list allows no Service.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server; absent means none.
+   * Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
-   * Which pods receive IP multicast: with Flooded, the default, all in the Subnet of the sender, with Joined those of the Vpc that joined the group.
+   * Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
    */
   readonly multicast?: 'Flooded' | 'Joined';
   /**
@@ -48,11 +48,11 @@ export interface VpcSpec {
 }
 
 /**
- * Gives each node a port in this Vpc, so that nodes reach its pods and its pods reach nodes; absent means no node is attached.
+ * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
  */
 export interface VpcNodeAttachment {
   /**
-   * The ranges of the nodes' addresses in this Vpc, at most one of each family; absent means spec.joinCidrs of the NetworkConfig.
+   * The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -74,7 +74,7 @@ export interface VpcStaticRoute {
    */
   readonly destination?: string;
   /**
-   * Matches packets from this range; with a longer prefix than that of a Subnet or of the nodes' join network it goes before them, which a policyRoute with action Reroute does not.
+   * Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
    */
   readonly source?: string;
   /**
@@ -86,7 +86,7 @@ export interface VpcStaticRoute {
    */
   readonly blackhole?: boolean;
   /**
-   * Lets the pod or machine that has a next hop receive for the destination and send from it; the next hop must be in an IP that a user wrote.
+   * Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created.
    */
   readonly forwarding?: boolean;
 }
@@ -104,15 +104,15 @@ export interface VpcPolicyRoute {
    */
   readonly priority: number;
   /**
-   * Matches packets from these ranges; absent means from anywhere.
+   * Matches packets from these ranges. The default is every source.
    */
   readonly sources?: readonly string[];
   /**
-   * Matches packets to these ranges; absent means to anywhere.
+   * Matches packets to these ranges. The default is every destination.
    */
   readonly destinations?: readonly string[];
   /**
-   * Matches packets to these destination ports; absent means every protocol and port.
+   * Matches packets to these destination ports. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
   /**
@@ -134,7 +134,7 @@ export interface PortRange {
    */
   readonly protocol: 'TCP' | 'UDP' | 'SCTP';
   /**
-   * The destination port, or the first of a range; absent means all ports of the protocol.
+   * The destination port, or the first of a range. The default is all ports of the protocol.
    */
   readonly port?: number;
   /**
@@ -204,7 +204,7 @@ export interface LabelSelectorRequirement {
    */
   readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
   /**
-   * The values of In and NotIn; absent otherwise.
+   * The values for the operators In and NotIn. Omit them for other operators.
    */
   readonly values?: readonly string[];
 }
@@ -218,7 +218,7 @@ export interface VpcStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -260,7 +260,7 @@ export interface VpcStatus {
    */
   readonly serviceLink?: number;
   /**
-   * The part of joinCidrs behind which nodes hide the clients that they forward; absent unless policyEnforcement is Strict.
+   * The part of joinCidrs that nodes use for the SNAT of external clients. It is present only if policyEnforcement is Strict.
    */
   readonly forwardedCidrs?: readonly string[];
   /**
@@ -342,7 +342,7 @@ export interface VpcPeeringSpec {
    */
   readonly peer: string;
   /**
-   * The RemoteCluster that has the second Vpc; absent means this cluster.
+   * The RemoteCluster that has the second Vpc. The default is this cluster.
    */
   readonly cluster?: string;
   /**
@@ -364,7 +364,7 @@ export interface VpcPeeringStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -464,11 +464,11 @@ export interface RemoteClusterSpec {
    */
   readonly placement: RemoteClusterPlacement;
   /**
-   * The MTU of the network between the clusters, tunnel headers included; absent means that of the network between the nodes.
+   * The MTU of the network between the clusters, including tunnel headers. The default is the MTU between this cluster's nodes.
    */
   readonly mtu?: number;
   /**
-   * Allowed: while this cluster enforces encryption and the other one does not, the link carries clear packets; absent means Denied.
+   * With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -478,7 +478,7 @@ export interface RemoteClusterSpec {
  */
 export interface RemoteClusterPlacement {
   /**
-   * Selects nodes by their labels; absent means all.
+   * Selects nodes by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -500,7 +500,7 @@ export interface RemoteClusterStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -544,7 +544,7 @@ export interface ClusterOffer {
    */
   readonly mtu?: number;
   /**
-   * Required: it takes an encrypted link only; Preferred: it also takes a clear one; absent means that it does not encrypt.
+   * With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
    */
   readonly encryption?: 'Required' | 'Preferred';
   /**
@@ -698,7 +698,7 @@ export interface SubnetSpec {
    */
   readonly type: 'Overlay' | 'External' | 'Unmanaged';
   /**
-   * The Vpc that this Subnet belongs to; optional for type External, which has no pods without one, and absent for type Unmanaged.
+   * The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
    */
   readonly vpc?: string;
   /**
@@ -710,7 +710,7 @@ export interface SubnetSpec {
    */
   readonly cidrs: readonly string[];
   /**
-   * The router's addresses in this Subnet, at most one of each family: absent means the first address of the range, which stays when the range grows; of an External Subnet they are the physical router's, one of each family.
+   * The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -722,7 +722,7 @@ export interface SubnetSpec {
    */
   readonly pools?: readonly SubnetPool[];
   /**
-   * The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+   * The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
    */
   readonly mtu?: number;
   /**
@@ -730,11 +730,11 @@ export interface SubnetSpec {
    */
   readonly default?: boolean;
   /**
-   * Serves pods of the namespaces with these labels; absent means none, {} means all.
+   * Selects the namespaces whose pods get their addresses from this Subnet. {} selects all namespaces. If omitted, no namespace is selected.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Of the namespaces that namespaceSelector selects, serves only pods with these labels; absent means all.
+   * Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -746,11 +746,11 @@ export interface SubnetSpec {
    */
   readonly allowedNamespaces: SubnetAllowedNamespaces;
   /**
-   * Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
    */
   readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * Permits IPs with spec.virtual, whose addresses move between pods; absent means that no namespace may have one here.
+   * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
    */
   readonly virtualIPs?: SubnetVirtualIPs;
   /**
@@ -792,11 +792,11 @@ export interface SubnetPhysical {
    */
   readonly providerNetwork: string;
   /**
-   * The addresses of the Vpc's router on this network, at most one of each family; absent means free ones.
+   * The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
    */
   readonly routerAddresses?: readonly string[];
   /**
-   * The VLAN tag of the network on the uplinks; absent means untagged.
+   * The VLAN tag of the network on the uplinks. The default is untagged.
    */
   readonly vlan?: number;
 }
@@ -810,15 +810,15 @@ export interface SubnetPool {
    */
   readonly name: string;
   /**
-   * Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9; a family without a range here comes from outside of all pools.
+   * Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
    */
   readonly ranges: readonly string[];
   /**
-   * The namespaces whose pods get their addresses here; absent means all that the Subnet serves.
+   * The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Of those namespaces, only pods with these labels; absent means all.
+   * Limits the pool to pods with these labels. The default is all pods of the selected namespaces.
    */
   readonly podSelector?: LabelSelector;
 }
@@ -828,7 +828,7 @@ export interface SubnetPool {
  */
 export interface SubnetAllowedNamespaces {
   /**
-   * Served: those it serves; Selector: those that selector selects; All; None. Default: "Served".
+   * Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from: 'Served' | 'Selector' | 'All' | 'None';
   /**
@@ -838,11 +838,11 @@ export interface SubnetAllowedNamespaces {
 }
 
 /**
- * Permits IPs with spec.virtual, whose addresses move between pods; absent means that no namespace may have one here.
+ * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
  */
 export interface SubnetVirtualIPs {
   /**
-   * The namespaces that may, of those in allowedNamespaces; {} selects all.
+   * The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -852,7 +852,7 @@ export interface SubnetVirtualIPs {
  */
 export interface SubnetLimits {
   /**
-   * How many IPs one namespace may have here; absent means no limit.
+   * How many IPs one namespace may have here. The default is no limit.
    */
   readonly addressesPerNamespace?: number;
 }
@@ -884,7 +884,7 @@ export interface SubnetRateLimit {
    */
   readonly rate: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
 }
@@ -906,7 +906,7 @@ export interface SubnetEgress {
    */
   readonly snat: 'Enabled' | 'Disabled';
   /**
-   * The addresses of the Gateways that packets leave with, at most one of each family; absent means each Gateway's first.
+   * The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
    */
   readonly snatAddresses?: readonly string[];
   /**
@@ -964,7 +964,7 @@ export interface SubnetDhcp {
    */
   readonly dnsServers?: readonly string[];
   /**
-   * The DNS search domains in the answer, the preferred first; DHCPv6 has room for one.
+   * The DNS search domains that DHCP announces, in order of preference. DHCPv6 announces only one domain.
    */
   readonly searchDomains?: readonly string[];
   /**
@@ -1010,7 +1010,7 @@ export interface SubnetStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1112,7 +1112,7 @@ export interface AddressUsage {
    */
   readonly available?: string;
   /**
-   * The address given last; the next one is looked for after it.
+   * The address that was allocated last. The search for a free address continues after it.
    */
   readonly lastAllocated?: string;
 }
@@ -1168,15 +1168,15 @@ export interface SubnetShadowedNamespace {
  */
 export interface VpcClassSpec {
   /**
-   * Where automatic ranges come from; each Subnet gets one of each family in this list.
+   * The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
    */
   readonly ranges: readonly VpcClassRange[];
   /**
-   * Where teams may choose ranges themselves, also the same ones; absent means nowhere.
+   * The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
    */
   readonly ownRanges?: readonly string[];
   /**
-   * What one namespace may have; a lower limit takes nothing away.
+   * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
    */
   readonly limits: VpcClassLimits;
   /**
@@ -1188,11 +1188,11 @@ export interface VpcClassSpec {
    */
   readonly subnet?: VpcClassSubnet;
   /**
-   * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+   * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
    */
   readonly gateway?: VpcClassGateway;
   /**
-   * The Vpc that gets the Subnets of all claims, each closed to the others; absent means a Vpc for each claim.
+   * A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
    */
   readonly sharedVpc?: string;
   /**
@@ -1200,7 +1200,7 @@ export interface VpcClassSpec {
    */
   readonly allowFrom?: readonly SubnetPeer[];
   /**
-   * Additional: eth0 stays where it is, and the Subnets serve NetworkAttachments; absent means All.
+   * With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
@@ -1224,7 +1224,7 @@ export interface VpcClassRange {
 }
 
 /**
- * What one namespace may have; a lower limit takes nothing away.
+ * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
  */
 export interface VpcClassLimits {
   /**
@@ -1240,7 +1240,7 @@ export interface VpcClassLimits {
    */
   readonly ipv4Addresses: number;
   /**
-   * Entries in peers of all its claims; absent means none.
+   * The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
    */
   readonly peerings?: number;
 }
@@ -1250,7 +1250,7 @@ export interface VpcClassLimits {
  */
 export interface VpcClassVpc {
   /**
-   * The Services of the cluster that pods reach, such as DNS; absent means those of the NetworkConfig.
+   * The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -1276,11 +1276,11 @@ export interface VpcClassSubnet {
    */
   readonly dhcp: SubnetDhcp;
   /**
-   * Who keeps addresses without a running pod: members of a StatefulSet until it is deleted or scaled below them, or a stopped virtual machine until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
    */
   readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * The MTU of pods' interfaces; absent means what the tunnel between the nodes leaves.
+   * The MTU of the pods' interfaces. The default is the MTU between the nodes, minus the tunnel's overhead.
    */
   readonly mtu?: number;
   /**
@@ -1290,7 +1290,7 @@ export interface VpcClassSubnet {
 }
 
 /**
- * Fields that are copied into the Gateway of each claim; absent means that claims have no Gateway.
+ * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
  */
 export interface VpcClassGateway {
   /**
@@ -1302,7 +1302,7 @@ export interface VpcClassGateway {
    */
   readonly placement: GatewayPlacement;
   /**
-   * Rates for the traffic with the outside; absent means no limit.
+   * Rates for the traffic with the outside. The default is no limit.
    */
   readonly qos?: OutsideQoS;
 }
@@ -1312,7 +1312,7 @@ export interface VpcClassGateway {
  */
 export interface VpcClassExternal {
   /**
-   * The External Subnet; a Gateway that exists stays on its own.
+   * The External Subnet for new Gateways. Changing it does not move existing Gateways.
    */
   readonly subnet?: string;
   /**
@@ -1326,7 +1326,7 @@ export interface VpcClassExternal {
  */
 export interface GatewayPlacement {
   /**
-   * Selects nodes by their labels; absent means all.
+   * Selects nodes by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -1338,13 +1338,13 @@ export interface GatewayPlacement {
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies; absent means Always.
+   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
 
 /**
- * Rates for the traffic with the outside; absent means no limit.
+ * Rates for the traffic with the outside. The default is no limit.
  */
 export interface OutsideQoS {
   /**
@@ -1366,7 +1366,7 @@ export interface OutsideRateLimit {
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once; absent means half a second of the rate.
+   * Bits that may pass at once. The default is half a second of the rate.
    */
   readonly burst?: string;
 }
@@ -1408,7 +1408,7 @@ export interface VpcClassStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1426,7 +1426,7 @@ export interface VpcClassStatus {
  */
 export interface VpcClaimSpec {
   /**
-   * The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+   * The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
@@ -1434,11 +1434,11 @@ export interface VpcClaimSpec {
    */
   readonly routes?: readonly VpcClaimRoute[];
   /**
-   * The VpcClaims to connect with; a peering is in force while both name each other.
+   * The VpcClaims to peer with. A peering works while both claims name each other.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
-   * The controller's choices, kept here so that a backup has them; what a user writes is a request.
+   * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
    */
   readonly allocated?: VpcClaimAllocated;
   /**
@@ -1460,19 +1460,19 @@ export interface VpcClaimSubnet {
    */
   readonly name: string;
   /**
-   * The pods that get eth0 here; absent means that only IPs and NetworkAttachments use the Subnet.
+   * The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * Of several Subnets that select a pod, the one with the smallest number gets it; absent means 500.
+   * Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
    */
   readonly priority?: number;
   /**
-   * The size of the automatic IPv4 range, which can grow later; absent means that of the class.
+   * The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
    */
   readonly prefixLength?: number;
   /**
-   * Own ranges inside ownRanges of the class, one of each family at most; absent means automatic ranges.
+   * Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -1480,7 +1480,7 @@ export interface VpcClaimSubnet {
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
-   * The other Subnets of the claim that may open connections into this one; absent means no restriction inside the claim.
+   * The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
    */
   readonly allowFrom?: readonly string[];
 }
@@ -1516,13 +1516,13 @@ export interface VpcClaimPeer {
    */
   readonly name: string;
   /**
-   * Its metadata.uid; absent means the first VpcClaim of this name that the controller sees.
+   * The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
    */
   readonly uid?: string;
 }
 
 /**
- * The controller's choices, kept here so that a backup has them; what a user writes is a request.
+ * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
  */
 export interface VpcClaimAllocated {
   /**
@@ -1552,7 +1552,7 @@ export interface VpcClaimRanges {
    */
   readonly cidrs: readonly string[];
   /**
-   * The router's address in each range; absent means the first one.
+   * The router's address in each range. The default is the first one.
    */
   readonly gateways?: readonly string[];
 }
@@ -1566,7 +1566,7 @@ export interface VpcClaimStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1608,7 +1608,7 @@ export interface VpcClaimStatus {
    */
   readonly addresses?: readonly string[];
   /**
-   * What one namespace may have; a lower limit takes nothing away.
+   * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
    */
   readonly limits?: VpcClassLimits;
   /**
@@ -1660,7 +1660,7 @@ export interface VpcClaimGrant {
    */
   readonly ranges: readonly VpcClaimRanges[];
   /**
-   * The Subnets; absent means one, named pods, for all pods and with the way out of the class.
+   * The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
@@ -1668,7 +1668,7 @@ export interface VpcClaimGrant {
    */
   readonly routes?: readonly VpcClaimRoute[];
   /**
-   * The VpcClaims to connect with; a peering is in force while both name each other.
+   * The VpcClaims to peer with. A peering works while both claims name each other.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
@@ -1702,7 +1702,7 @@ export interface IPSpec {
    */
   readonly virtual?: IPVirtual;
   /**
-   * The addresses, at most one of each family; a family of the Subnet that is not given is allocated.
+   * The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
    */
   readonly addresses?: readonly string[];
   /**
@@ -1710,7 +1710,7 @@ export interface IPSpec {
    */
   readonly mac?: string;
   /**
-   * The pod or virtual machine that gets the addresses; absent means that they stay reserved.
+   * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
    */
   readonly target?: IPTarget;
   /**
@@ -1726,7 +1726,7 @@ export interface IPSpec {
    */
   readonly attachment?: IPAttachment;
   /**
-   * Rates for the traffic of a floating address with the outside; absent means no limit.
+   * Rates for the traffic of a floating address with the outside. The default is no limit.
    */
   readonly qos?: OutsideQoS;
 }
@@ -1742,19 +1742,19 @@ export interface IPVirtual {
 }
 
 /**
- * The pod or virtual machine that gets the addresses; absent means that they stay reserved.
+ * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
  */
 export interface IPTarget {
   /**
-   * The kind of the target; only the controller writes Service, Gateway and Subnet; IP is a virtual IP as the target of a floating address.
+   * The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
-   * Its name, in the namespace of this IP; it need not exist yet.
+   * The name of the target, in the namespace of this IP object. The target need not exist yet.
    */
   readonly name: string;
   /**
-   * Its uid; only the controller writes it.
+   * The uid of the target. Only the controller writes this field.
    */
   readonly uid?: string;
 }
@@ -1786,11 +1786,11 @@ export interface IPAttachment {
  */
 export interface PodRoute {
   /**
-   * The destination, for example 10.20.0.0/16; 0.0.0.0/0 and ::/0 take the default route from eth0.
+   * The destination, for example 10.20.0.0/16. With 0.0.0.0/0 or ::/0, the pod's default route uses this interface instead of eth0.
    */
   readonly destination: string;
   /**
-   * The next hop, an address of the Subnet; absent means the Subnet's router.
+   * The next hop, an address of the Subnet. The default is the Subnet's router.
    */
   readonly nextHop?: string;
 }
@@ -1828,7 +1828,7 @@ export interface IPStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -1948,7 +1948,7 @@ export interface GatewaySpec {
    */
   readonly external: GatewayExternal;
   /**
-   * Where floating addresses are translated; Centralized: on the active node of the Gateway; Distributed: on the pod's node, if that has a NIC of its own in the physical network and the pod answers for no Service of this Gateway. Default: "Centralized".
+   * Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway. Default: "Centralized".
    */
   readonly floatingAddresses: 'Centralized' | 'Distributed';
   /**
@@ -1956,7 +1956,7 @@ export interface GatewaySpec {
    */
   readonly placement: GatewayPlacement;
   /**
-   * Rates for all that passes the Gateway, with its floating addresses and Services; absent means no limit.
+   * Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
    */
   readonly qos?: OutsideQoS;
 }
@@ -1966,15 +1966,15 @@ export interface GatewaySpec {
  */
 export interface GatewayExternal {
   /**
-   * The Subnet of type External that its addresses are of.
+   * The External Subnet from which the Gateway gets its addresses.
    */
   readonly subnet?: string;
   /**
-   * The addresses, of each family the first is the router's and the one that Subnets leave with by default; a family of the External Subnet that is not given is allocated.
+   * The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
    */
   readonly addresses?: readonly string[];
   /**
-   * The physical routers that share the outgoing traffic; absent means gateways of the External Subnet.
+   * The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
    */
   readonly nextHops?: readonly string[];
   /**
@@ -1996,7 +1996,7 @@ export interface GatewayStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2058,7 +2058,7 @@ export interface EgressSpec {
    */
   readonly namespaceSelector: LabelSelector;
   /**
-   * Selects pods in these namespaces; absent means all pods.
+   * Selects pods in these namespaces. The default is all pods.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -2066,11 +2066,11 @@ export interface EgressSpec {
    */
   readonly priority: number;
   /**
-   * The destinations that this Egress applies to; absent means every destination outside the Vpc.
+   * The destinations that this Egress applies to. The default is every destination outside the Vpc.
    */
   readonly destinations?: readonly string[];
   /**
-   * The Gateways, all of the same Vpc, whose pods alone are selected; the ready Gateways with the smallest priority share the traffic.
+   * The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
    */
   readonly gateways: readonly string[];
   /**
@@ -2082,7 +2082,7 @@ export interface EgressSpec {
    */
   readonly snatService?: ServiceName;
   /**
-   * The source addresses, at most one per family, from external.addresses of the Gateways; absent means the first address of each Gateway.
+   * The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
    */
   readonly snatAddresses?: readonly string[];
 }
@@ -2096,7 +2096,7 @@ export interface EgressStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2146,11 +2146,11 @@ export interface NetworkAttachmentSpec {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1; or eth0, of which only the device can be chosen.
+   * The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
    */
   readonly interface: string;
   /**
-   * The Subnet of an additional interface, in any Vpc; its allowedNamespaces must include this one.
+   * The Subnet of the additional interface, in any Vpc. The Subnet's allowedNamespaces must include this namespace.
    */
   readonly subnet?: string;
   /**
@@ -2170,7 +2170,7 @@ export interface NetworkAttachmentSpec {
    */
   readonly services?: readonly string[];
   /**
-   * What the interface is; absent means a virtual Ethernet pair.
+   * The type of device behind the interface. The default is a virtual Ethernet pair.
    */
   readonly device?: PodDevice;
 }
@@ -2184,7 +2184,7 @@ export interface NetworkAttachmentStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2250,7 +2250,7 @@ export interface QoSPolicyIngress {
    */
   readonly rate: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
 }
@@ -2264,7 +2264,7 @@ export interface QoSPolicyEgress {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
   /**
@@ -2286,11 +2286,11 @@ export interface QoSPolicyRule {
    */
   readonly direction: 'Ingress' | 'Egress';
   /**
-   * The peers' ranges; absent means every peer.
+   * The peers' ranges. The default is every peer.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The destination ports; absent means every protocol and port.
+   * The destination ports. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
   /**
@@ -2298,7 +2298,7 @@ export interface QoSPolicyRule {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits; absent means half a second at the full rate.
+   * The burst size in bits. The default is half a second at the full rate.
    */
   readonly burst?: string;
   /**
@@ -2320,7 +2320,7 @@ export interface QoSPolicyStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2352,15 +2352,15 @@ export interface SecurityGroupSpec {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The interfaces of the selected pods that are members; absent means eth0.
+   * The interfaces of the selected pods that are members. The default is eth0.
    */
   readonly interfaces?: readonly string[];
   /**
-   * Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines; absent means none.
+   * Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
    */
   readonly ipSelector?: LabelSelector;
   /**
-   * The connections that members accept; absent means none.
+   * The connections that members accept. The default is none.
    */
   readonly ingress?: readonly SecurityGroupRule[];
   /**
@@ -2378,11 +2378,11 @@ export interface SecurityGroupRule {
    */
   readonly name: string;
   /**
-   * The other ends of the connections; absent means everybody.
+   * The other ends of the connections. The default is everybody.
    */
   readonly peers?: readonly SecurityGroupPeer[];
   /**
-   * The protocols and destination ports; absent means all traffic.
+   * The protocols and destination ports. The default is all traffic.
    */
   readonly ports?: readonly SecurityGroupPort[];
 }
@@ -2396,7 +2396,7 @@ export interface SecurityGroupPeer {
    */
   readonly group?: string;
   /**
-   * The namespace of that SecurityGroup; absent means the one of this object.
+   * The namespace of the peer's SecurityGroup. The default is this object's namespace.
    */
   readonly namespace?: string;
   /**
@@ -2410,11 +2410,11 @@ export interface SecurityGroupPeer {
  */
 export interface SecurityGroupPort {
   /**
-   * The protocol; ICMP is that of IPv4 and IPv6.
+   * The protocol. ICMP also covers ICMPv6.
    */
   readonly protocol: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
   /**
-   * The destination port, or the first of a range; absent means all ports of the protocol.
+   * The destination port, or the first of a range. The default is all ports of the protocol.
    */
   readonly port?: number;
   /**
@@ -2432,7 +2432,7 @@ export interface SecurityGroupStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2464,7 +2464,7 @@ export interface MirrorSessionSpec {
    */
   readonly sink: MirrorSessionSink;
   /**
-   * How long it runs, in seconds, from status.startedAt; may be changed while it runs and after its end. Default: 3600.
+   * How long the session runs, in seconds after status.startedAt. You can change the value while the session runs, and after it has expired. Default: 3600.
    */
   readonly expiresAfterSeconds: number;
 }
@@ -2548,7 +2548,7 @@ export interface MirrorSessionStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2618,7 +2618,7 @@ export interface LoadBalancerIPPoolSpec {
    */
   readonly subnet?: string;
   /**
-   * Networks; every address in them may be assigned.
+   * The pool's ranges in CIDR notation. Every address in them may be assigned.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -2626,29 +2626,29 @@ export interface LoadBalancerIPPoolSpec {
    */
   readonly ranges?: readonly string[];
   /**
-   * The Services that may have an address from here, by their labels; absent means all.
+   * The Services that may have an address from here, by their labels. The default is all.
    */
   readonly serviceSelector?: LabelSelector;
   /**
-   * The namespaces whose Services may have an address from here, by their labels; absent means all.
+   * The namespaces whose Services may have an address from here, by their labels. The default is all.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool; absent means that it also serves Services without a class.
+   * Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * What one namespace may take from cidrs and ranges; absent means no limit.
+   * What one namespace may take from cidrs and ranges. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimits;
 }
 
 /**
- * What one namespace may take from cidrs and ranges; absent means no limit.
+ * What one namespace may take from cidrs and ranges. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimits {
   /**
-   * How many Services of one namespace may have addresses from this pool; a lower limit takes none away.
+   * How many Services of one namespace may have addresses from this pool. Services keep their addresses if you lower the limit.
    */
   readonly addressesPerNamespace?: number;
 }
@@ -2662,7 +2662,7 @@ export interface LoadBalancerIPPoolStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2692,7 +2692,7 @@ export interface ProviderNetworkSpec {
    */
   readonly uplinks: readonly ProviderNetworkUplink[];
   /**
-   * The MTU of the network, in bytes; absent means the NIC's own MTU.
+   * The MTU of the network, in bytes. The default is the NIC's own MTU.
    */
   readonly mtu?: number;
 }
@@ -2702,7 +2702,7 @@ export interface ProviderNetworkSpec {
  */
 export interface ProviderNetworkUplink {
   /**
-   * The nodes, by their labels; absent means all.
+   * The nodes, by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -2728,7 +2728,7 @@ export interface ProviderNetworkStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2774,7 +2774,7 @@ export interface ProviderNetworkFailure {
  */
 export interface BGPPeerSpec {
   /**
-   * The nodes, by their labels; absent means all.
+   * The nodes, by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -2786,7 +2786,7 @@ export interface BGPPeerSpec {
    */
   readonly routers: readonly BGPRouter[];
   /**
-   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5); absent means none.
+   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
    */
   readonly passwordKey?: string;
   /**
@@ -2798,11 +2798,11 @@ export interface BGPPeerSpec {
    */
   readonly holdSeconds: number;
   /**
-   * What the nodes announce; the first entry that covers a prefix gives its attributes.
+   * The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
    */
   readonly announce?: readonly BGPAnnouncement[];
   /**
-   * A session ends for a minute when it has accepted more routes of one family; absent means 150000.
+   * The maximum number of routes of one address family that a session accepts. A session that exceeds it is closed for a minute. The default is 150000.
    */
   readonly maxLearnt?: number;
   /**
@@ -2810,7 +2810,7 @@ export interface BGPPeerSpec {
    */
   readonly learnExactly?: readonly string[];
   /**
-   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs; absent means none.
+   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
    */
   readonly learn?: readonly string[];
 }
@@ -2832,11 +2832,11 @@ export interface BGPRouter {
    */
   readonly defaultGateway?: 'IPv4' | 'IPv6';
   /**
-   * The router's AS number; the node's own means iBGP, and absent means any other.
+   * The router's AS number. If it equals the node's AS number, the session is iBGP. If omitted, the router may have any AS number except the node's.
    */
   readonly asn?: number;
   /**
-   * How many hops away the router may be; absent means that it is a neighbour.
+   * How many hops away the router may be. If omitted, it is a neighbour.
    */
   readonly maxHops?: number;
 }
@@ -2884,7 +2884,7 @@ export interface BGPPeerStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -2988,27 +2988,27 @@ export interface FlowExportSpec {
    */
   readonly protocol: 'IPFIX' | 'sFlow' | 'NetFlow';
   /**
-   * The collectors; each gets everything, by UDP from the nodes' own addresses.
+   * The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
    */
   readonly collectors: readonly FlowExportCollector[];
   /**
-   * The nodes that export, by their labels; absent means all.
+   * The nodes that export, by their labels. The default is all.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the collectors get; absent means Traffic; PolicyDecisions: new connections that policies allow and packets that they drop, with a number for the policy that subnetes decisions explains.
+   * What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * The Vpcs whose pods it is about; absent means all that the nodes forward; with content Traffic, the nodes copy every packet of these pods.
+   * Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly string[];
   /**
-   * One of so many packets is looked at; absent means one of 400, or every one for PolicyDecisions; with Traffic, 1 costs the nodes much.
+   * The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive.
    */
   readonly sampling?: number;
   /**
-   * How often a flow that continues is reported again, in seconds; absent means 60.
+   * How often a flow that continues is reported again, in seconds. The default is 60.
    */
   readonly activeTimeoutSeconds?: number;
 }
@@ -3036,7 +3036,7 @@ export interface FlowExportStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3054,7 +3054,7 @@ export interface NodeNetworkSpec {
    */
   readonly tunnel?: NodeNetworkTunnel;
   /**
-   * Denied: no Gateway is placed on this node, for example during maintenance; absent means Allowed.
+   * Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed.
    */
   readonly gateway?: 'Allowed' | 'Denied';
   /**
@@ -3066,7 +3066,7 @@ export interface NodeNetworkSpec {
    */
   readonly bgp?: NodeNetworkBGPSettings;
   /**
-   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on; absent means Disabled, unless an administrator has configured Open vSwitch otherwise.
+   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
   /**
@@ -3080,15 +3080,15 @@ export interface NodeNetworkSpec {
  */
 export interface NodeNetworkTunnel {
   /**
-   * The node's address that tunnels use; absent means the Node's InternalIP.
+   * The node's address that tunnels use. The default is the Node's InternalIP.
    */
   readonly address?: string;
   /**
-   * The node's address as other clusters see it, for example behind one-to-one NAT; absent means the address of its tunnels.
+   * The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
    */
   readonly externalAddress?: string;
   /**
-   * The encapsulation of the tunnels, which must be the same on all nodes; absent means spec.encapsulation of the NetworkConfig.
+   * The encapsulation of the tunnels, which must be the same on all nodes. The default is spec.encapsulation of the NetworkConfig.
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
 }
@@ -3130,21 +3130,21 @@ export interface NodeNetworkDPDK {
    */
   readonly cores: readonly number[];
   /**
-   * The memory for packets on each NUMA node that has one of the cores; absent means an equal share of dpdk.memoryGiB of the installation.
+   * The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
    */
   readonly memoryGiB?: number;
   /**
-   * How long a core may sleep while few packets arrive, which delays them as long; absent means that it never sleeps.
+   * How long a polling core may sleep while few packets arrive. Packets can be delayed by up to this time. If omitted, the cores never sleep.
    */
   readonly maxSleepMicroseconds?: number;
   /**
-   * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+   * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
    */
   readonly nic?: NodeNetworkDPDKNIC;
 }
 
 /**
- * A NIC that DPDK drives and that carries only the tunnels; absent means that they use the NIC of the node's address, through the kernel.
+ * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
  */
 export interface NodeNetworkDPDKNIC {
   /**
@@ -3160,11 +3160,11 @@ export interface NodeNetworkDPDKNIC {
    */
   readonly prefixLength: number;
   /**
-   * The NIC's MTU in bytes; absent means 1500.
+   * The NIC's MTU in bytes. The default is 1500.
    */
   readonly mtu?: number;
   /**
-   * The number of receive queues, which the cores share among them; absent means 1.
+   * The number of receive queues, which the cores share among them. The default is 1.
    */
   readonly queues?: number;
 }
@@ -3178,7 +3178,7 @@ export interface NodeNetworkStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3680,7 +3680,7 @@ export interface NodeNamesStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3726,7 +3726,7 @@ export interface NodeKeyStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
 }
@@ -3754,7 +3754,7 @@ export interface NodeFlowsStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -3784,11 +3784,11 @@ export interface NetworkConfigSpec {
    */
   readonly encapsulation: 'Geneve' | 'VXLAN';
   /**
-   * Enabled: WireGuard encrypts the tunnels between the nodes; absent means Disabled.
+   * Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled.
    */
   readonly encryption?: 'Enabled' | 'Disabled';
   /**
-   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
    */
   readonly hybridOverlay?: HybridOverlay;
   /**
@@ -3796,7 +3796,7 @@ export interface NetworkConfigSpec {
    */
   readonly clusterName?: string;
   /**
-   * The MTU of the network between the nodes, tunnel headers included; absent means it is found on the nodes.
+   * The MTU of the network between the nodes, including tunnel headers. If omitted, the agents detect it.
    */
   readonly mtu?: number;
   /**
@@ -3820,7 +3820,7 @@ export interface NetworkConfigSpec {
    */
   readonly quarantineSeconds: number;
   /**
-   * Strict: policies also judge what nodes forward from their ports, and know a node by all its addresses; absent means status.policyEnforcement, or without that Legacy.
+   * With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
@@ -3832,15 +3832,15 @@ export interface NetworkConfigSpec {
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether agents watch only the IPs and EndpointSlices that their nodes need, for which the controller labels Services; absent means from 100 nodes on.
+   * Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
-   * How many connections each interface of a pod may have in its node's connection table, on the kernel's datapath; 0 means no limit, absent a limit only while the table is nearly full.
+   * The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
    */
   readonly connectionsPerPod?: number;
   /**
-   * The clusterServices of Vpcs that do not set the field; absent means none.
+   * The clusterServices of Vpcs that do not set the field. The default is none.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -3848,7 +3848,7 @@ export interface NetworkConfigSpec {
    */
   readonly dns: NetworkConfigDns;
   /**
-   * The minutes for which the controller keeps connections for subnetes flows --since; absent means that connections are observed only while somebody watches.
+   * The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
    */
   readonly flowHistoryMinutes?: number;
   /**
@@ -3860,17 +3860,17 @@ export interface NetworkConfigSpec {
    */
   readonly mirroring: NetworkConfigMirroring;
   /**
-   * Where the OVN databases are; absent means the controller's and agents' own settings.
+   * Where the OVN databases are. The default is the controller's and agents' own settings.
    */
   readonly database?: NetworkConfigDatabase;
 }
 
 /**
- * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints; absent means none.
+ * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
  */
 export interface HybridOverlay {
   /**
-   * The program that runs on the foreign nodes, whose annotations the controller reads and writes; absent means only endpoints.
+   * The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
    */
   readonly agent?: 'Flannel' | 'OVNKubernetes';
   /**
@@ -3878,7 +3878,7 @@ export interface HybridOverlay {
    */
   readonly subnet: string;
   /**
-   * The VXLAN network identifier; absent means 4096, or 4097 with the agent OVNKubernetes.
+   * The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
    */
   readonly vni?: number;
   /**
@@ -3890,7 +3890,7 @@ export interface HybridOverlay {
    */
   readonly endpoints?: readonly HybridOverlayEndpoint[];
   /**
-   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption; absent means Denied.
+   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -3930,7 +3930,7 @@ export interface NetworkConfigDns {
    */
   readonly clusterDomain?: string;
   /**
-   * How long a policy allows an address after the last DNS answer that held it, in seconds; a longer TTL counts instead. Default: 3600.
+   * How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
    */
   readonly retentionSeconds: number;
 }
@@ -3962,11 +3962,11 @@ export interface NetworkConfigMirroring {
    */
   readonly nodeInterfaces: 'Allowed' | 'Denied';
   /**
-   * The ranges of the collectors that sessions may send to by GRE or ERSPAN; absent means none.
+   * The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
    */
   readonly collectors?: readonly string[];
   /**
-   * The namespaces whose sessions may do so; absent means all.
+   * The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
@@ -3974,7 +3974,7 @@ export interface NetworkConfigMirroring {
    */
   readonly nodeMirror?: NetworkConfigNodeMirror;
   /**
-   * How many MirrorSessions of one namespace may be in force, and so how many of a node's 32 mirrors it can take; absent means no limit.
+   * The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
    */
   readonly sessionsPerNamespace?: number;
 }
@@ -3998,7 +3998,7 @@ export interface NetworkConfigNodeMirror {
 }
 
 /**
- * Where the OVN databases are; absent means the controller's and agents' own settings.
+ * Where the OVN databases are. The default is the controller's and agents' own settings.
  */
 export interface NetworkConfigDatabase {
   /**
@@ -4024,7 +4024,7 @@ export interface NetworkConfigStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -4304,7 +4304,7 @@ export interface InspectionStatus {
    */
   readonly conditions?: readonly Condition[];
   /**
-   * The metadata.generation that the status speaks of; -1 before the first report.
+   * The metadata.generation that this status describes, or -1 before the first report.
    */
   readonly observedGeneration?: number;
   /**
@@ -4429,7 +4429,7 @@ export type Vpc = Resource<'Vpc', VpcSpec, VpcStatus>;
 /** Connects two Vpcs, of one cluster or of two: their pods reach each other. */
 export type VpcPeering = Resource<'VpcPeering', VpcPeeringSpec, VpcPeeringStatus>;
 
-/** Another cluster with Subnetes, whose Vpcs VpcPeerings can name; it has the clusterName of that cluster. */
+/** Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster. */
 export type RemoteCluster = Resource<'RemoteCluster', RemoteClusterSpec, RemoteClusterStatus>;
 
 /** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
@@ -4438,7 +4438,7 @@ export type Subnet = Resource<'Subnet', SubnetSpec, SubnetStatus>;
 /** The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class. */
 export type VpcClass = Resource<'VpcClass', VpcClassSpec, VpcClassStatus>;
 
-/** A team's own network, within the VpcClass of its namespace; an empty one is a Vpc with one Subnet for all pods. */
+/** A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods. */
 export type VpcClaim = Resource<'VpcClaim', VpcClaimSpec, VpcClaimStatus>;
 
 /** The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc. */
@@ -4462,7 +4462,7 @@ export type SecurityGroup = Resource<'SecurityGroup', SecurityGroupSpec, Securit
 /** Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time. */
 export type MirrorSession = Resource<'MirrorSession', MirrorSessionSpec, MirrorSessionStatus>;
 
-/** A pool of external addresses for Services of type LoadBalancer: of an External Subnet, where a Gateway serves them, or ranges that routers outside send to the nodes. */
+/** A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes. */
 export type LoadBalancerIPPool = Resource<'LoadBalancerIPPool', LoadBalancerIPPoolSpec, LoadBalancerIPPoolStatus>;
 
 /** A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge. */
@@ -4486,7 +4486,7 @@ export type NodeKey = Resource<'NodeKey', NodeKeySpec, NodeKeyStatus>;
 /** The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows. */
 export type NodeFlows = Resource<'NodeFlows', NodeFlowsSpec, NodeFlowsStatus>;
 
-/** The installation's settings; there is one, named default. */
+/** The settings of the installation. A cluster has one NetworkConfig, named default. */
 export type NetworkConfig = Resource<'NetworkConfig', NetworkConfigSpec, NetworkConfigStatus>;
 
 /** One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows. */
