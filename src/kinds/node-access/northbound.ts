@@ -10,7 +10,7 @@ import { isInRanges } from '../../net/cidr.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed } from '../../northbound/observed.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
-import { aclInGroup, ipOf, type Northbound, row } from '../../northbound/rows.ts';
+import { aclInGroup, groupName, ipOf, type Northbound, row } from '../../northbound/rows.ts';
 import { nothing, type Translation } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
@@ -38,8 +38,10 @@ export function northbound(context: Northbound, world: World<Inputs>, vpc: strin
     const columns = { direction: 'to-lport', match: matches.join(' || '), action: 'allow-related' };
     return aclInGroup(context, owner, String(part), switchesOf(context, vpc), aclPlaces.own, columns);
   });
-  const match = terms.length > 0 ? meshProbes(world, vpc) : undefined;
-  if (match !== undefined) {
+  const probes = terms.length > 0 ? meshProbes(world, vpc) : undefined;
+  if (probes !== undefined) {
+    // Probes arrive through the Vpc's router. A host on the pod's physical network could use their source address and receive the replies.
+    const match = `inport == @${groupName(switchesOf(context, vpc))} && ${probes}`;
     const columns = { direction: 'to-lport', match, action: 'allow-related' };
     rows.push(aclInGroup(context, owner, 'mesh', switchesOf(context, vpc), aclPlaces.meshProbes, columns));
   }

@@ -11,7 +11,7 @@ rows:
     tier: 0
     priority: 31100
     direction: to-lport
-    match: tcp && (ip4.src == 169.254.7.127 || ip6.src == fd16:9254:7127:1337:ffff:ffff:ffff:ffff)
+    match: inport == @<Vpc/a Port_Group> && tcp && (ip4.src == 169.254.7.127 || ip6.src == fd16:9254:7127:1337:ffff:ffff:ffff:ffff)
     action: allow-related
   NodeAccess/b ACL 1:
     in: <Vpc/b Port_Group>
@@ -25,7 +25,7 @@ rows:
     tier: 0
     priority: 31100
     direction: to-lport
-    match: tcp && (ip4.src == 169.254.7.127)
+    match: inport == @<Vpc/b Port_Group> && tcp && (ip4.src == 169.254.7.127)
     action: allow-related
 reports:
   NodeAccess/a: nothing to say
