@@ -1,6 +1,7 @@
 /** The standard NetworkPolicies of the files. They stay as they are, but the conversion of other policies depends on them. */
 import { complete } from '../manifests/complete.ts';
-import { networkPolicyFacts, type PolicyPeer } from '../model/kubernetes/kubernetes.ts';
+import type { PolicyPeer } from '../model/kubernetes/kubernetes.ts';
+import { networkPolicyFacts } from '../model/kubernetes/network-policy-facts.ts';
 import { formatCidr } from '../net/cidr.ts';
 import { parseLooseCidr } from '../net/loose.ts';
 import { directions } from './cluster-policies.ts';

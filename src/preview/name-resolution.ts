@@ -1,6 +1,7 @@
 /** Why a pod can't resolve names: its Vpc has no cluster DNS, or a policy forgets it, which happens to most people once. */
 import type { Inputs } from '../model/facts.ts';
-import type { PolicyPeer, PolicyPort, PolicyRule } from '../model/kubernetes/kubernetes.ts';
+import type { PolicyPeer, PolicyPort } from '../model/kubernetes/kubernetes.ts';
+import type { PolicyRule } from '../model/kubernetes/network-policy-facts.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { familyName, familyOf, parseAddress } from '../net/address.ts';
 import { contains, parseCidr } from '../net/cidr.ts';

@@ -3,7 +3,8 @@ import type { LabelSelector } from '../../api/index.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { lastApplied } from '../../manifests/server/client-side.ts';
 import { except, type Fields, isFields } from '../../manifests/server/shape.ts';
-import type { PolicyPeer, PolicyPort, PolicyRule } from '../../model/kubernetes/kubernetes.ts';
+import type { PolicyPeer, PolicyPort } from '../../model/kubernetes/kubernetes.ts';
+import type { PolicyRule } from '../../model/kubernetes/network-policy-facts.ts';
 import { equal } from '../../store/equal.ts';
 import type { Known } from './workloads.ts';
 

@@ -1,17 +1,15 @@
 /**
- * Facts of Kubernetes' own objects, which are read and never owned: pods, namespaces, nodes, Services with their EndpointSlices, and
- * NetworkPolicies. Field names and meanings are those of the Kubernetes API reference (core/v1, discovery.k8s.io/v1, networking.k8s.io/v1).
+ * Facts of Kubernetes' own objects, which are read and never owned: pods, namespaces, nodes, and Services with their EndpointSlices.
+ * Field names and meanings are those of the Kubernetes API reference (core/v1, discovery.k8s.io/v1).
  */
 
 import { agentAwayReason, balancedLabel } from '../../api/group.ts';
-import type { LabelSelector } from '../../api/index.ts';
 import { canonicalAddress, canonicalCidr, parseLooseAddress } from '../../net/loose.ts';
 import type { BackupFacts } from '../backup-note.ts';
 import { backupFacts } from '../backup-note.ts';
 import { importLabel, importsManager } from '../clusters/service-exports.ts';
 import { type Annotations, hybridAnnotationsOf } from '../hybrid/hybrid-annotations.ts';
 import { type Meta, metaOf } from '../meta.ts';
-import { MAX_POLICY_ENTRIES, policyEntries } from '../policies/policy-size.ts';
 import { bandwidthAnnotationsOf } from './bandwidth.ts';
 import {
   type Container,
@@ -19,10 +17,6 @@ import {
   type EndpointSliceObject,
   hugePagesOf,
   isDevice,
-  type NetworkPolicyObject,
-  type PolicyPeer,
-  type PolicyPort,
-  type PortObject,
   type Protocol,
   podCidrOf,
   podIPv4Of,
@@ -206,22 +200,6 @@ export interface EndpointSliceFacts {
   readonly importOf?: string;
   /** Present if it has the label with which agents of a large cluster do not get it. `mirrored`: Kubernetes copies that from an Endpoints object. */
   readonly hidden?: 'labelled' | 'mirrored';
-}
-
-/** A rule of a NetworkPolicy: any of the peers, on any of the ports; an empty list is all of them. */
-export interface PolicyRule {
-  readonly peers: readonly PolicyPeer[];
-  readonly ports: readonly PolicyPort[];
-}
-
-/** A NetworkPolicy. A direction that is absent is not limited; one without rules lets nothing through. */
-export interface NetworkPolicyFacts {
-  readonly meta: Meta;
-  readonly podSelector: LabelSelector;
-  readonly ingress?: readonly PolicyRule[];
-  readonly egress?: readonly PolicyRule[];
-  /** The number of its entries, if that is over the limit. It then has no rules here, so it only isolates. */
-  readonly oversize?: number;
 }
 
 /** Whether an init container is a sidecar, which runs as long as the pod. Other restart policies are about its end. */
@@ -475,28 +453,4 @@ export function endpointSliceFacts({
     ...(named && !service ? { unproxied: `${metadata.namespace}/${named}` } : {}),
     ...(imported ? { importOf: `${metadata.namespace}/${imported}` } : {}),
   };
-}
-
-/** Facts of a NetworkPolicy. `policyTypes` is filled in by the API server; without it, Ingress always and Egress when it has rules. */
-export function networkPolicyFacts({ metadata, spec = {} }: NetworkPolicyObject): NetworkPolicyFacts {
-  const types = spec.policyTypes ?? ['Ingress', ...(spec.egress ? ['Egress'] : [])];
-  const ports = (list: readonly PortObject[] = []): readonly PolicyPort[] =>
-    list.map(({ protocol = 'TCP', port, endPort }) => ({
-      protocol,
-      ...(port === undefined ? {} : { port }),
-      ...(endPort === undefined ? {} : { endPort }),
-    }));
-  const policy = {
-    meta: metaOf(metadata),
-    podSelector: spec.podSelector ?? {},
-    ...(types.includes('Ingress')
-      ? { ingress: (spec.ingress ?? []).map((rule) => ({ peers: rule.from ?? [], ports: ports(rule.ports) })) }
-      : {}),
-    ...(types.includes('Egress')
-      ? { egress: (spec.egress ?? []).map((rule) => ({ peers: rule.to ?? [], ports: ports(rule.ports) })) }
-      : {}),
-  };
-  const entries = policyEntries([...(policy.ingress ?? []), ...(policy.egress ?? [])]);
-  if (entries <= MAX_POLICY_ENTRIES) return policy;
-  return { ...policy, ...(policy.ingress && { ingress: [] }), ...(policy.egress && { egress: [] }), oversize: entries };
 }

@@ -4,7 +4,8 @@
  */
 import { createHash } from 'node:crypto';
 import type { LabelSelector, SecurityGroupSpec } from '../../api/index.ts';
-import type { NetworkPolicyFacts, PolicyPeer, Protocol } from '../kubernetes/kubernetes.ts';
+import type { PolicyPeer, Protocol } from '../kubernetes/kubernetes.ts';
+import type { NetworkPolicyFacts } from '../kubernetes/network-policy-facts.ts';
 import type { Meta } from '../meta.ts';
 import type { ClusterPolicyPeer } from './cluster-network-policies.ts';
 

@@ -2,7 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import type { PolicyPeer, PolicyRule } from '../../model/kubernetes/kubernetes.ts';
+import type { PolicyPeer } from '../../model/kubernetes/kubernetes.ts';
+import type { PolicyRule } from '../../model/kubernetes/network-policy-facts.ts';
 import type { World } from '../../store/store.ts';
 import type { PodNetwork } from '../pod-network.ts';
 import { portText } from '../words.ts';

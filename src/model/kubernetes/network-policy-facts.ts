@@ -1,0 +1,46 @@
+/** Facts of a NetworkPolicy. Field names and meanings are those of networking.k8s.io/v1. */
+
+import type { LabelSelector } from '../../api/index.ts';
+import { type Meta, metaOf } from '../meta.ts';
+import { MAX_POLICY_ENTRIES, policyEntries } from '../policies/policy-size.ts';
+import type { NetworkPolicyObject, PolicyPeer, PolicyPort, PortObject } from './kubernetes-objects.ts';
+
+/** A rule of a NetworkPolicy: any of the peers, on any of the ports; an empty list is all of them. */
+export interface PolicyRule {
+  readonly peers: readonly PolicyPeer[];
+  readonly ports: readonly PolicyPort[];
+}
+
+/** A NetworkPolicy. A direction that is absent is not limited; one without rules lets nothing through. */
+export interface NetworkPolicyFacts {
+  readonly meta: Meta;
+  readonly podSelector: LabelSelector;
+  readonly ingress?: readonly PolicyRule[];
+  readonly egress?: readonly PolicyRule[];
+  /** The number of its entries, if that is over the limit. It then has no rules here, so it only isolates. */
+  readonly oversize?: number;
+}
+
+/** Facts of a NetworkPolicy. `policyTypes` is filled in by the API server; without it, Ingress always and Egress when it has rules. */
+export function networkPolicyFacts({ metadata, spec = {} }: NetworkPolicyObject): NetworkPolicyFacts {
+  const types = spec.policyTypes ?? ['Ingress', ...(spec.egress ? ['Egress'] : [])];
+  const ports = (list: readonly PortObject[] = []): readonly PolicyPort[] =>
+    list.map(({ protocol = 'TCP', port, endPort }) => ({
+      protocol,
+      ...(port === undefined ? {} : { port }),
+      ...(endPort === undefined ? {} : { endPort }),
+    }));
+  const policy = {
+    meta: metaOf(metadata),
+    podSelector: spec.podSelector ?? {},
+    ...(types.includes('Ingress')
+      ? { ingress: (spec.ingress ?? []).map((rule) => ({ peers: rule.from ?? [], ports: ports(rule.ports) })) }
+      : {}),
+    ...(types.includes('Egress')
+      ? { egress: (spec.egress ?? []).map((rule) => ({ peers: rule.to ?? [], ports: ports(rule.ports) })) }
+      : {}),
+  };
+  const entries = policyEntries([...(policy.ingress ?? []), ...(policy.egress ?? [])]);
+  if (entries <= MAX_POLICY_ENTRIES) return policy;
+  return { ...policy, ...(policy.ingress && { ingress: [] }), ...(policy.egress && { egress: [] }), oversize: entries };
+}
