@@ -80,6 +80,7 @@ const generousClass = (name: string, external: string): ManifestObject =>
     ownRanges: ['0.0.0.0/1', '128.0.0.0/2', '192.0.0.0/3', '2000::/3', 'fc00::/7'],
     limits: { claims: 16, subnets: 256, ipv4Addresses: 2 ** 24, peerings: 256 },
     gateway: { external: { subnet: external } },
+    grants: { nodeEgress: true, exposedServices: true, sharedServices: { namespaceSelector: {} } },
   });
 
 /** For each External Subnet, the addresses that each of its users asks for. */

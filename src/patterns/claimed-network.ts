@@ -1,11 +1,11 @@
 /** The network of a team that may only write objects in its own namespace. */
-import type { Construct } from 'constructs';
+import type { Construct, IConstruct } from 'constructs';
 import { checkOptions, isPlainObject } from '../checks/options.ts';
 import { VpcClaim } from '../constructs/index.ts';
 import { compare } from '../model/precedence.ts';
 import { ClaimedTier, type ClaimedTierOptions } from './claimed-tier.ts';
 import { ExternalNetwork } from './external-network.ts';
-import { lazy } from './lazy.ts';
+import { lazyList } from './lazy.ts';
 import { at, refuse, shown } from './mistakes.ts';
 import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
 
@@ -31,6 +31,7 @@ export class ClaimedNetwork extends NetworkBase {
   readonly claim: VpcClaim;
   readonly #external: string | undefined;
   readonly #peers = new Map<string, ClaimName>();
+  readonly #shared = new Set<string>();
 
   /** Creates the VpcClaim, and enables the checks of the App. */
   constructor(scope: Construct, id: string, props: ClaimedNetworkProps = {}) {
@@ -42,8 +43,10 @@ export class ClaimedNetwork extends NetworkBase {
     this.claim = new VpcClaim(this, 'VpcClaim', {
       metadata: { name: this.name, namespace: this.namespaceName },
       spec: {
-        subnets: lazy(() => sortedByName(this.tiers.map((tier) => tier._entry()))),
-        peers: lazy(() => sortedByName([...this.#peers.values()])),
+        subnets: lazyList(() => sortedByName(this.tiers.map((tier) => tier._entry()))),
+        peers: lazyList(() => sortedByName([...this.#peers.values()])),
+        exposedServices: lazyList(() => [...this._exposed].sort()),
+        sharedServices: lazyList(() => [...this.#shared].sort()),
       },
     });
   }
@@ -61,6 +64,11 @@ export class ClaimedNetwork extends NetworkBase {
     return tier;
   }
 
+  /** Lets the namespaces that the VpcClass selects in the default Vpc use a Service. The tier of its pods must still allow `Peer.namespace`. */
+  shareService(service: string | IConstruct): void {
+    this.#shared.add(this._serviceName(service));
+  }
+
   /** Agrees to a peering. A ClaimedNetwork of this App agrees too, and another team must name this claim in its own. The tiers stay closed. */
   peerWith(other: ClaimedNetwork | ClaimName): void {
     if (other instanceof ClaimedNetwork) {
@@ -75,6 +83,5 @@ export class ClaimedNetwork extends NetworkBase {
   }
 }
 
-/** An empty list becomes undefined, so that its field is left out. */
-const sortedByName = <T extends { readonly name: string }>(list: T[]): readonly T[] | undefined =>
-  list.length === 0 ? undefined : list.sort((a, b) => compare(a.name, b.name));
+const sortedByName = <T extends { readonly name: string }>(list: T[]): readonly T[] =>
+  list.sort((a, b) => compare(a.name, b.name));

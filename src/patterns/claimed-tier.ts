@@ -10,10 +10,10 @@ import { TierBase, type TierBaseOptions } from './tier-base.ts';
 /** The options of a tier in a {@link ClaimedNetwork}. */
 export interface ClaimedTierOptions extends TierBaseOptions {
   /**
-   * Whether the pods may connect to hosts outside. With `true` they leave through the claim's Gateway. With `'inherit'`, which is for a
-   * VpcClass with `sharedVpc`, they leave as the other pods of that Vpc do. Default: false.
+   * Whether the pods may connect to hosts outside. With `true` they leave through the claim's Gateway, and with `'nodes'` through their own
+   * node. With `'inherit'`, which is for a VpcClass with `sharedVpc`, they leave as the other pods of that Vpc do. Default: false.
    */
-  readonly egress?: boolean | 'inherit';
+  readonly egress?: boolean | 'nodes' | 'inherit';
   /** A range inside `ownRanges` of the VpcClass, or one of each family. Default: the cluster chooses a range, and keeps it for the tier's name. */
   readonly cidr?: string | readonly string[];
   /** The size of the IPv4 range that the cluster chooses. Default: the size in the VpcClass. */
@@ -33,7 +33,7 @@ export class ClaimedTier extends TierBase {
   /** @internal */
   constructor(network: NetworkBase, name: string, options: ClaimedTierOptions, external: string | undefined) {
     super(network, name, options, ['cidr', 'egress', 'prefixLength']);
-    checkChoice(this, 'egress', options.egress, [true, false, 'inherit']);
+    checkChoice(this, 'egress', options.egress, [true, false, 'nodes', 'inherit']);
     this.subnetName = partName({ namespace: network.namespaceName, name: network.name }, name);
     this._ranges = checkedCidrs(this, options.cidr);
     this._external = external;
@@ -49,6 +49,7 @@ export class ClaimedTier extends TierBase {
       ...(this._ranges.length > 0 && { cidrs: this._ranges.map(formatCidr) }),
       ...(prefixLength !== undefined && { prefixLength }),
       ...(egress === true && { egress: 'Gateway' }),
+      ...(egress === 'nodes' && { egress: 'Nodes' }),
       // Without the field, only the pods with a floating address leave a private Vpc.
       ...(!egress && !this._hasFloatingAddress && { egress: 'None' }),
     };

@@ -6,6 +6,7 @@ import { SecurityGroup, type SecurityGroupRuleProps } from '../constructs/index.
 import { compare } from '../model/precedence.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { refuse, shown } from './mistakes.ts';
+import type { NamespacePolicy } from './namespace-policy.ts';
 import { Peer, type PeerSpec } from './peer.ts';
 import { Port } from './port.ts';
 
@@ -22,11 +23,13 @@ const MAX_RULE_ENTRIES = 16;
 export class Connections {
   readonly #tier: IConstruct;
   readonly #group: PeerSpec;
+  readonly #policy: NamespacePolicy;
   /** The peers of each port, both by their text. An undefined peer stands for every source. */
   readonly #allowed = new Map<string, { readonly port: Port; readonly peers: Map<string, PeerSpec | undefined> }>();
 
   /** @internal */
-  constructor(tier: IConstruct, group: PeerSpec) {
+  constructor(tier: IConstruct, group: PeerSpec, policy: NamespacePolicy) {
+    this.#policy = policy;
     this.#tier = tier;
     this.#group = group;
   }
@@ -34,7 +37,8 @@ export class Connections {
   /** Accepts connections from a tier, a {@link Peer} or the members of a SecurityGroup. A tier of another network needs a peering too. */
   allowFrom(source: Connectable | Peer | SecurityGroup, ports: Port | readonly Port[]): void;
   allowFrom(source: Connectable | Peer | SecurityGroup, ...ports: readonly (Port | readonly Port[])[]): void {
-    this.#allow(this.#peerOf(source), ports.flat());
+    this.#allow(this.#peersOf(source), ports.flat());
+    if (source instanceof Peer && source._namespace !== undefined) this.#policy.allow(source._namespace, ports.flat());
   }
 
   /** Lets this tier connect to another tier. It has the same effect as `allowFrom` on the other tier. */
@@ -45,41 +49,42 @@ export class Connections {
         this.#tier,
         `allowTo takes a tier, but got ${shown(target)}. To reach hosts outside, set the tier's option egress.`,
       );
-    target.connections.#allow(this.#group, ports.flat());
+    target.connections.#allow([this.#group], ports.flat());
   }
 
   /** Lets the pods of this tier connect to each other, as the members of a database cluster must. */
   allowInternally(ports: Port | readonly Port[]): void;
   allowInternally(...ports: readonly (Port | readonly Port[])[]): void {
-    this.#allow(this.#group, ports.flat());
+    this.#allow([this.#group], ports.flat());
   }
 
-  #peerOf(source: Connectable | Peer | SecurityGroup): PeerSpec | undefined {
+  #peersOf(source: Connectable | Peer | SecurityGroup): readonly (PeerSpec | undefined)[] {
     if (source instanceof SecurityGroup)
-      return { namespace: source.metadata.namespace ?? 'default', group: source.name };
+      return [{ namespace: source.metadata.namespace ?? 'default', group: source.name }];
     if (source instanceof Peer) {
-      const peer = source._spec;
-      if (peer && 'group' in peer)
-        enableChecks(this.#tier, { existing: [`SecurityGroup/${peer.namespace}/${peer.group}`] });
-      return peer;
+      for (const peer of source._specs)
+        if (peer && 'group' in peer)
+          enableChecks(this.#tier, { existing: [`SecurityGroup/${peer.namespace}/${peer.group}`] });
+      return source._specs;
     }
-    if (source?.connections instanceof Connections) return source.connections.#group;
+    if (source?.connections instanceof Connections) return [source.connections.#group];
     return refuse(
       this.#tier,
       `allowFrom takes a tier, a SecurityGroup, Peer.any() or Peer.cidr('192.0.2.0/24'), but got ${shown(source)}. For a workload or a network, pass its tier.`,
     );
   }
 
-  #allow(peer: PeerSpec | undefined, ports: readonly Port[]): void {
+  #allow(sources: readonly (PeerSpec | undefined)[], ports: readonly Port[]): void {
     if (ports.length === 0 || !ports.every((port) => port instanceof Port))
       refuse(
         this.#tier,
         `A connection needs a port such as Port.tcp(443) or Port.allTraffic(), but got ${shown(ports)}.`,
       );
-    for (const port of ports) {
-      const { peers } = getOrCreate(this.#allowed, String(port), () => ({ port, peers: new Map() }));
-      peers.set(peer ? JSON.stringify(peer) : '', peer);
-    }
+    for (const peer of sources)
+      for (const port of ports) {
+        const { peers } = getOrCreate(this.#allowed, String(port), () => ({ port, peers: new Map() }));
+        peers.set(peer ? JSON.stringify(peer) : '', peer);
+      }
   }
 
   /** @internal The rules, whatever the order of the calls. Ports with the same peers share a rule, because a group has at most 32 rules. */

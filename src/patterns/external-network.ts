@@ -4,12 +4,12 @@ import { enableChecks } from '../checks/index.ts';
 import { Subnet } from '../constructs/index.ts';
 import { shown } from './mistakes.ts';
 
-/** A physical network, which the network admin describes in a Subnet of type External. */
+/** Where a Gateway leads: a physical network, which the network admin describes in a Subnet of type External, or the network of the nodes. */
 export class ExternalNetwork {
-  readonly #name: string;
+  readonly #name: string | undefined;
   readonly #isExisting: boolean;
 
-  private constructor(name: string, isExisting: boolean) {
+  private constructor(name: string | undefined, isExisting: boolean) {
     this.#name = name;
     this.#isExisting = isExisting;
   }
@@ -28,8 +28,13 @@ export class ExternalNetwork {
     return new ExternalNetwork(subnet.name, false);
   }
 
-  /** @internal Returns the name for a reference in this scope. */
-  _use(scope: IConstruct): string {
+  /** The network of the nodes. Traffic leaves with the address of the Gateway's active node, and floating addresses are not possible. */
+  static nodes(): ExternalNetwork {
+    return new ExternalNetwork(undefined, false);
+  }
+
+  /** @internal Returns the Subnet's name for a reference in this scope; `undefined` for the network of the nodes. */
+  _use(scope: IConstruct): string | undefined {
     if (this.#isExisting) enableChecks(scope, { existing: [`Subnet/${this.#name}`] });
     return this.#name;
   }

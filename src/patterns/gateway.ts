@@ -7,7 +7,7 @@ import { at, refuse, shown } from './mistakes.ts';
 
 /** The details of a network's Gateway. */
 export interface GatewayOptions {
-  /** The physical network to which the Gateway connects. */
+  /** The network to which the Gateway connects. */
   readonly external: ExternalNetwork;
   /** The Gateway's addresses. Tiers leave with the first address of each family. Default: the cluster allocates one of each family. */
   readonly addresses?: readonly string[];
@@ -28,7 +28,9 @@ export function gatewaySpec(
   if (!(external instanceof ExternalNetwork))
     refuse(
       network,
-      `A gateway needs ExternalNetwork.fromName('campus') or ExternalNetwork.fromSubnet(subnet), but got ${shown(external)}.`,
+      `A gateway needs ExternalNetwork.fromName('campus'), ExternalNetwork.fromSubnet(subnet) or ExternalNetwork.nodes(), but got ${shown(external)}.`,
     );
-  return { ...rest, external: { subnet: external._use(network), ...(addresses && { addresses: listOf(addresses) }) } };
+  const subnet = external._use(network);
+  const link = subnet === undefined ? { nodeAddress: true as const } : { subnet };
+  return { ...rest, external: { ...link, ...(addresses && { addresses: listOf(addresses) }) } };
 }

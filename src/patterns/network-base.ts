@@ -28,6 +28,8 @@ export abstract class NetworkBase extends Construct {
   abstract readonly tiers: readonly IConstruct[];
   /** @internal */
   readonly _selectors: TierSelectors;
+  /** @internal The names of the exposed Services. */
+  protected readonly _exposed = new Set<string>();
 
   /** @internal */
   constructor(scope: Construct, id: string, props: NetworkBaseProps, ownOptions: readonly string[]) {
@@ -47,5 +49,25 @@ export abstract class NetworkBase extends Construct {
     const advice =
       "The network has no tier, so no pod would start. Call for example addTier('pods', { pods: 'others' }).";
     validateOnce(this, () => (this.tiers.length === 0 ? [advice] : []));
+  }
+
+  /**
+   * Lets a Service of type NodePort or LoadBalancer answer on the nodes. Pass its name or its construct. The tier of its pods must still
+   * allow the clients, which are `Peer.nodes()` unless the Service has `externalTrafficPolicy: Local`.
+   */
+  exposeService(service: string | IConstruct): void {
+    this._exposed.add(this._serviceName(service));
+  }
+
+  /** @internal */
+  protected _serviceName(service: string | IConstruct): string {
+    if (typeof service === 'string') return checkedName(this, "A Service's name", service);
+    const object = apiObjectOf(service);
+    if (object?.kind === 'Service' && (object.metadata.namespace ?? 'default') === this.namespaceName)
+      return object.name;
+    return refuse(
+      this,
+      `Pass a Service of namespace ${this.namespaceName}, or its name, instead of ${shown(service)}.`,
+    );
   }
 }

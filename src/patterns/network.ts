@@ -1,14 +1,15 @@
 /** The network of one tenant, as the network admin writes it. */
 import { ApiObject } from 'cdk8s';
-import type { Construct } from 'constructs';
-import { defaultName, defaultSubnetLabel } from '../api/group.ts';
+import type { Construct, IConstruct } from 'constructs';
+import { defaultName, defaultSubnetLabel, namespaceNameLabel } from '../api/group.ts';
 import { enableChecks } from '../checks/index.ts';
 import { checkOptions, listOf } from '../checks/options.ts';
-import { Gateway, type ServiceName, Vpc, VpcPeering } from '../constructs/index.ts';
+import { Gateway, type ServiceName, Vpc, VpcPeering, type VpcSpecProps } from '../constructs/index.ts';
 import { formatCidr, overlaps } from '../net/cidr.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { ExternalNetwork } from './external-network.ts';
 import { type GatewayOptions, gatewaySpec } from './gateway.ts';
+import { lazyList } from './lazy.ts';
 import { at, refuse, shown } from './mistakes.ts';
 import { checkedName, joinedName } from './names.ts';
 import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
@@ -30,6 +31,14 @@ export interface NetworkProps extends NetworkBaseProps {
   readonly dnsService?: ServiceName;
   /** Further Services of the cluster that every pod may use, such as `{ namespace: 'default', name: 'kubernetes' }`. Default: none. */
   readonly clusterServices?: readonly ServiceName[];
+  /** The private ranges that pods may reach when they leave with a node's address. Default: only public addresses. */
+  readonly allowedPrivateCidrs?: readonly string[];
+}
+
+/** The options of `Network.shareService`. */
+export interface ShareOptions {
+  /** The names of the namespaces in the default Vpc whose pods may use the Service. */
+  readonly namespaces: readonly string[];
 }
 
 const usualDnsService: ServiceName = { namespace: 'kube-system', name: 'kube-dns' };
@@ -47,6 +56,8 @@ export class Network extends NetworkBase {
   readonly #context: TierContext;
   /** The peerings, by the name of the other Vpc. */
   readonly #peerings = new Map<string, VpcPeering>();
+  /** The client namespaces of each shared Service. */
+  readonly #shared = new Map<string, Set<string>>();
 
   /** Creates the Namespace, the Vpc and the Gateway, and enables the checks of the App. */
   constructor(scope: Construct, id: string, props: NetworkProps) {
@@ -57,6 +68,7 @@ export class Network extends NetworkBase {
       'createNamespace',
       'dnsService',
       'clusterServices',
+      'allowedPrivateCidrs',
     ]);
     if (this.name === defaultName) refuse(this, "The cluster's own Vpc has the name default. Choose another name.");
     const plan = new RangePlan(this, props.cidr, props.tierPrefixLength);
@@ -65,7 +77,7 @@ export class Network extends NetworkBase {
       apiObjectOf(props.namespace) ?? (props.createNamespace === false ? undefined : this.#newNamespace());
     this.namespace?.metadata.addLabel(defaultSubnetLabel, 'never');
     const metadata = { name: this.name };
-    this.vpc = new Vpc(this, 'Vpc', { metadata, spec: { clusterServices: this.#clusterServices(props) } });
+    this.vpc = new Vpc(this, 'Vpc', { metadata, spec: this.#vpcSpec(props) });
     const spec = props.gateway === undefined ? undefined : { ...gatewaySpec(this, props.gateway), vpc: this.name };
     this.gateway = spec && new Gateway(this, 'Gateway', { metadata, spec });
     this.#context = { plan, gateway: this.gateway, external: spec?.external.subnet as string | undefined };
@@ -99,6 +111,31 @@ export class Network extends NetworkBase {
     });
     if (other instanceof Network) other.#peerings.set(this.name, peering);
     return peering;
+  }
+
+  /** Lets pods of the default Vpc, such as an ingress controller, use a Service. The tier of its pods must still allow `Peer.namespace`. */
+  shareService(service: string | IConstruct, options: ShareOptions): void {
+    checkOptions(at(this, 'shareService'), options, ['namespaces']);
+    const namespaces = listOf(options.namespaces).map((name) => checkedName(this, 'A namespace', name));
+    if (namespaces.length === 0) refuse(this, "shareService needs clients, for example { namespaces: ['ingress'] }.");
+    const clients = getOrCreate(this.#shared, this._serviceName(service), () => new Set());
+    for (const name of namespaces) clients.add(name);
+  }
+
+  #vpcSpec(props: NetworkProps): VpcSpecProps {
+    const namespace = this.namespaceName;
+    return {
+      clusterServices: this.#clusterServices(props),
+      allowedPrivateCidrs: lazyList(() => listOf(props.allowedPrivateCidrs)),
+      exposedServices: lazyList(() => [...this._exposed].sort().map((name) => ({ namespace, name }))),
+      sharedServices: lazyList(() =>
+        [...this.#shared.keys()].sort().map((name) => {
+          const values = [...this.#shared.get(name)!].sort();
+          const matchExpressions = [{ key: namespaceNameLabel, operator: 'In' as const, values }];
+          return { namespace, name, namespaceSelector: { matchExpressions } };
+        }),
+      ),
+    };
   }
 
   /** Compares the whole ranges, because a later tier may get any part of them. */

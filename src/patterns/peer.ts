@@ -1,5 +1,6 @@
 /** The sources of connections that are not tiers of the App. */
 import { formatCidr } from '../net/cidr.ts';
+import { internalRanges } from '../net/internal-ranges.ts';
 import { shown } from './mistakes.ts';
 import { checkedCidr } from './ranges.ts';
 
@@ -8,20 +9,24 @@ export type PeerSpec = { readonly cidr: string } | { readonly namespace: string;
 
 /** A source of connections, for `connections.allowFrom`. */
 export class Peer {
-  readonly #spec: PeerSpec | undefined;
+  /** @internal The entries for a SecurityGroup. An undefined entry stands for every source. */
+  readonly _specs: readonly (PeerSpec | undefined)[];
+  /** @internal A SecurityGroup cannot name a namespace, so this peer needs a NetworkPolicy. */
+  readonly _namespace: string | undefined;
 
-  private constructor(spec?: PeerSpec) {
-    this.#spec = spec;
+  private constructor(specs: readonly (PeerSpec | undefined)[], namespace?: string) {
+    this._specs = specs;
+    this._namespace = namespace;
   }
 
   /** Every source that has a route to the tier, which includes all other tiers. It does not create a route from outside. */
   static any(): Peer {
-    return new Peer();
+    return new Peer([undefined]);
   }
 
   /** An IPv4 or IPv6 range such as `192.0.2.0/24`, or a single address. */
   static cidr(cidr: string): Peer {
-    return new Peer({ cidr: formatCidr(checkedCidr('The range of Peer.cidr', cidr)) });
+    return new Peer([{ cidr: formatCidr(checkedCidr('The range of Peer.cidr', cidr)) }]);
   }
 
   /** The members of a SecurityGroup that another program defines. The group of a tier has the name `NETWORK-TIER`. */
@@ -30,11 +35,18 @@ export class Peer {
       throw new Error(
         `Peer.securityGroup takes a namespace and a name, but got ${shown(namespace)} and ${shown(name)}.`,
       );
-    return new Peer({ namespace, group: name });
+    return new Peer([{ namespace, group: name }]);
   }
 
-  /** @internal `undefined` for every source. */
-  get _spec(): PeerSpec | undefined {
-    return this.#spec;
+  /** The nodes, and all clients that they forward with SNAT to an exposed Service. It includes no tier. */
+  static nodes(): Peer {
+    return new Peer(Object.values(internalRanges.serviceLink).map((cidr) => ({ cidr })));
+  }
+
+  /** All pods of a namespace, such as the clients of a shared Service. The tier gets a NetworkPolicy for this peer, so ICMP is not possible. */
+  static namespace(name: string): Peer {
+    if (typeof name !== 'string')
+      throw new Error(`Peer.namespace takes the name of a namespace, but got ${shown(name)}.`);
+    return new Peer([], name);
   }
 }

@@ -1,5 +1,5 @@
 /** What the tiers of both kinds of network have in common: all that a team may create in its own namespace. */
-import type { ApiObjectMetadata } from 'cdk8s';
+import type { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { checkOptions, isPlainObject, listOf } from '../checks/options.ts';
 import { settingsOf } from '../checks/settings.ts';
@@ -21,6 +21,7 @@ import { type Connectable, Connections } from './connections.ts';
 import { lazy } from './lazy.ts';
 import { at, refuse, shown } from './mistakes.ts';
 import { checkedName, joinedName } from './names.ts';
+import { NamespacePolicy } from './namespace-policy.ts';
 import type { NetworkBase } from './network-base.ts';
 import { apiObjectOf, type PodSelection } from './pod-selection.ts';
 
@@ -70,6 +71,7 @@ export abstract class TierBase extends Construct implements Connectable {
   /** @internal A Subnet whose egress is `None` admits no floating address. */
   protected _hasFloatingAddress = false;
   readonly #network: NetworkBase;
+  readonly #policy: NamespacePolicy;
   readonly #ips: IP[] = [];
 
   /** @internal */
@@ -84,8 +86,18 @@ export abstract class TierBase extends Construct implements Connectable {
       metadata: this.#metadata(),
       spec: { podSelector: this._podSelector, ingress: lazy(() => this.connections._rules()) },
     });
-    this.connections = new Connections(this, { namespace: network.namespaceName, group: this.securityGroup.name });
+    this.#policy = new NamespacePolicy(this, this.#metadata(), this._podSelector);
+    this.connections = new Connections(
+      this,
+      { namespace: network.namespaceName, group: this.securityGroup.name },
+      this.#policy,
+    );
     settingsOf(this).tiers.set(this.securityGroup, this.#ips);
+  }
+
+  /** The NetworkPolicy of the connections from `Peer.namespace`. It is undefined if the tier has none. */
+  get networkPolicy(): ApiObject | undefined {
+    return this.#policy.object;
   }
 
   /**
@@ -113,7 +125,7 @@ export abstract class TierBase extends Construct implements Connectable {
     if (this._external === undefined)
       refuse(
         this,
-        "A floating address needs an external network. Give the network the option gateway: ExternalNetwork.fromName('campus').",
+        "A floating address needs a physical network. Give the network the option gateway: ExternalNetwork.fromName('campus').",
       );
     this._hasFloatingAddress = true;
     return this.#addIp('floating', target, listOf(address), { subnet: this._external, floating: true });

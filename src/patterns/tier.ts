@@ -11,8 +11,8 @@ import { TierBase, type TierBaseOptions } from './tier-base.ts';
 
 /** The options of a tier in a {@link Network}. */
 export interface TierOptions extends TierBaseOptions {
-  /** Whether the pods may connect to hosts outside. With `true` they leave through the network's Gateway. Default: false. */
-  readonly egress?: boolean;
+  /** Whether the pods may connect to hosts outside. With `true` they leave through the network's Gateway, and with `'nodes'` through their own node. Default: false. */
+  readonly egress?: boolean | 'nodes';
   /** Which block of the network's range the tier gets: `2` is `10.20.2.0/24` in `10.20.0.0/16`. Default: a hash of the tier's name chooses. */
   readonly index?: number;
   /** The tier's range inside the network's range, or one of each family. Use it for a tier of another size. Default: one block. */
@@ -90,13 +90,14 @@ export class Tier extends TierBase {
   }
 
   #egressOf({ egress, egressAddress }: TierOptions, gateway: Gateway | undefined): SubnetEgressProps | undefined {
-    checkChoice(this, 'egress', egress, [true, false]);
+    checkChoice(this, 'egress', egress, [true, false, 'nodes']);
     if (egressAddress !== undefined && egress !== true) refuse(this, 'The option egressAddress needs egress: true.');
     if (!egress) return undefined;
+    if (egress === 'nodes') return { mode: 'Distributed' };
     if (!gateway)
       refuse(
         this,
-        "egress: true needs a Gateway. Give the network the option gateway: ExternalNetwork.fromName('campus').",
+        "egress: true needs a Gateway. Give the network the option gateway: ExternalNetwork.fromName('campus'), or write egress: 'nodes' to leave through each pod's node.",
       );
     return {
       mode: 'Centralized',

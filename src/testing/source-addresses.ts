@@ -4,7 +4,7 @@ import { externalUse } from '../checks/assumed-network.ts';
 import { endOf, type PlacedPod } from '../checks/routes.ts';
 import { familyOf } from '../net/address.ts';
 import type { Simulation } from '../preview/simulation.ts';
-import { checkIsOutside, checkOwnRoutes, isIn, outbound, pathTo } from './verdicts.ts';
+import { checkIsOutside, checkOwnRoutes, isIn, outbound, pathTo, usesNodeGateway } from './verdicts.ts';
 
 /** Why a pod does not leave for a destination with the expected address; `undefined` if it does. The text continues "because". */
 export function whyOtherSource(
@@ -19,8 +19,10 @@ export function whyOtherSource(
   checkIsOutside(simulation, pod, destination);
   checkOwnRoutes(simulation, end, { address: destination });
   const { allowed, reason } = outbound(simulation, pod, destination);
-  const { by, through, gateways } = pathTo(pod, destination);
+  const path = pathTo(pod, destination);
+  const { by, through, gateways } = path;
   if (!allowed || through !== 'gateways') return reason;
+  if (usesNodeGateway(simulation.world, path)) return `${reason} with the address of its active node`;
   const { snatExceptions } = simulation.world.get('Subnet', pod.subnet)!.spec.egress;
   const sources = gateways
     .flatMap((each) => (each.carries ? each.sources : []))

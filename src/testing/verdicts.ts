@@ -1,7 +1,9 @@
 /** Decides single connections with the code of `subnetes plan`. It throws where only a cluster knows, so that no assertion passes by luck. */
+import { defaultName } from '../api/group.ts';
 import { type End, obstaclesBetween, type PlacedPod, type Traffic } from '../checks/routes.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import { selects } from '../model/kubernetes/selector.ts';
+import { keyOf } from '../model/meta.ts';
 import { familyOf } from '../net/address.ts';
 import { isInRanges, parseCidr } from '../net/cidr.ts';
 import { type Party, policyVerdict } from '../preview/policy-verdict.ts';
@@ -10,6 +12,7 @@ import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { acceptedSubnetsOf } from '../topology/addressing/subnets.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import { gatewayWay } from '../topology/egress/gateways.ts';
+import { closedUdpPorts, whyClosed } from '../topology/egress/open-destinations.ts';
 
 export interface Verdict {
   readonly allowed: boolean;
@@ -33,8 +36,7 @@ export const isIn = (cidrs: readonly string[] | undefined, address: string): boo
 export function verdictOn(simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {
   if (!to.pod) checkIsOutside(simulation, from.pod!, to.address);
   if (!from.pod) checkIsOutside(simulation, to.pod!, from.address);
-  // The policies may see such a client under the address of a node, so they do not settle the question.
-  const service = !from.pod && pathTo(to.pod!, from.address).by.kind !== 'IP' && publishingService(simulation, to.pod!);
+  const service = serviceBetween(simulation, from, to);
   if (service) undecidable(`${service} may lead to the pod, and the simulation does not follow Services`);
   const obstacles = obstaclesBetween(simulation, from, to, traffic);
   const certain = obstacles.filter(({ isUnsure }) => !isUnsure);
@@ -42,7 +44,7 @@ export function verdictOn(simulation: Simulation, from: End, to: End, traffic: T
   if (certain.some(({ at }) => at !== 'route')) return blocked(certain[0]!.cause);
   checkOwnRoutes(simulation, from, to);
   checkOwnRoutes(simulation, to, from);
-  const route = certain[0] ? blocked(certain[0].cause) : routeVerdict(simulation, from, to);
+  const route = certain[0] ? blocked(certain[0].cause) : routeVerdict(simulation, from, to, traffic);
   if (!route.allowed) return route;
   if (obstacles[0])
     undecidable(`a rule depends on what only the cluster knows, such as a domain name: ${obstacles[0].cause}`);
@@ -77,8 +79,8 @@ export function checkOwnRoutes({ world }: Simulation, { pod, address }: End, to:
   if (route) undecidable(`the route ${route.name} of Vpc ${pod.vpc} may apply. Use subnetes trace on a cluster`);
 }
 
-function routeVerdict(simulation: Simulation, from: End, to: End): Verdict {
-  if (!to.pod) return outbound(simulation, from.pod!, to.address);
+function routeVerdict(simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {
+  if (!to.pod) return outbound(simulation, from.pod!, to.address, traffic);
   if (!from.pod) return inbound(simulation, to.pod, from.address);
   const [own, other] = [from.pod.vpc, to.pod.vpc];
   return {
@@ -91,11 +93,23 @@ function routeVerdict(simulation: Simulation, from: End, to: End): Verdict {
 export const pathTo = ({ egressPaths }: PlacedPod, address: string): EgressPath =>
   egressPaths.find(({ destinations }) => !destinations || isIn(destinations, address))!;
 
+/** Whether a path leads through a Gateway that has the address of its active node. */
+export const usesNodeGateway = (world: Simulation['world'], { gateways }: EgressPath): boolean =>
+  gateways.some(({ name, carries }) => carries && world.get('Gateway', name)?.spec.external.nodeAddress);
+
 /** Whether a pod has a route to a host outside, whatever policies say. */
-export function outbound({ world }: Simulation, pod: PlacedPod, address: string): Verdict {
-  const { by, through, gateways } = pathTo(pod, address);
+export function outbound({ world }: Simulation, pod: PlacedPod, address: string, traffic?: Traffic): Verdict {
+  const path = pathTo(pod, address);
+  const { by, through, gateways } = path;
   const decider = `${by.kind} ${by.name}`;
   if (through === 'nothing') return blocked(`nothing leaves ${decider} for the outside`);
+  if (usesNodeGateway(world, path) || (through === 'node' && !world.derive(hasNodePorts, pod.vpc))) {
+    const isTunnel = traffic?.protocol === 'UDP' && closedUdpPorts.includes(traffic.port!);
+    const why = isTunnel
+      ? 'the ports of tunnels are always closed'
+      : whyClosed(world, pod.vpc, address)?.replace(/\.$/, '');
+    if (why) return blocked(`Vpc ${pod.vpc} leaves with a node's address, and ${why}`);
+  }
   if (through !== 'gateways') return { allowed: true, reason: `${decider} leads out through the pod's node` };
   const carriers = gateways.filter(({ carries }) => carries).map(({ name }) => name);
   if (carriers.length === 0)
@@ -108,28 +122,42 @@ export function outbound({ world }: Simulation, pod: PlacedPod, address: string)
 }
 
 function inbound({ world }: Simulation, pod: PlacedPod, client: string): Verdict {
-  const { by, gateways } = pathTo(pod, client);
+  const path = pathTo(pod, client);
+  const { by, gateways } = path;
   if (by.kind === 'IP') return { allowed: true, reason: `the floating IP ${by.name} leads to the pod` };
   const keepsAddress =
-    gateways.some(({ sources }) => sources.length === 0) ||
+    (!usesNodeGateway(world, path) && gateways.some(({ sources }) => sources.length === 0)) ||
     isIn(world.get('Subnet', pod.subnet)!.spec.egress.snatExceptions, client);
   if (keepsAddress || world.derive(hasNodePorts, pod.vpc))
     undecidable(`routers outside the cluster may have a route to Subnet ${pod.subnet}`);
   return blocked(`Vpc ${pod.vpc} is private, and no floating address leads to pod ${pod.key}`);
 }
 
-/** The id of a Service that selects a pod and that clients outside the cluster may use. */
-function publishingService({ world, objects }: Simulation, { key }: PlacedPod): string | undefined {
-  const { meta, labels } = world.get('Pod', key)!;
-  return world
-    .all('Service')
-    .filter((service) => service.startsWith(`${meta.namespace}/`))
-    .map((service) => `Service/${service}`)
-    .find((id) => {
-      const { type, externalIPs, selector } = objects.get(id)?.spec ?? {};
-      const isPublic = type === 'NodePort' || type === 'LoadBalancer' || externalIPs !== undefined;
-      return isPublic && selects({ matchLabels: (selector ?? {}) as Record<string, string> }, labels);
-    });
+/**
+ * The id of a Service by which a client without a route of its own may reach a pod. The pod's policies do not settle that question,
+ * because they may see the client under another address.
+ */
+function serviceBetween({ world, objects }: Simulation, from: End, { pod }: End): string | undefined {
+  if (!pod) return undefined;
+  const { meta, labels } = world.get('Pod', pod.key)!;
+  const { exposedServices = [], sharedServices = [] } = world.get('Vpc', pod.vpc)!.spec;
+  const specOf = (key: string): Readonly<Record<string, unknown>> => objects.get(`Service/${key}`)?.spec ?? {};
+  const isPublic = (key: string): boolean =>
+    specOf(key).type === 'LoadBalancer' ||
+    'externalIPs' in specOf(key) ||
+    (specOf(key).type === 'NodePort' && world.derive(hasNodePorts, pod.vpc));
+  const isOutside = !from.pod && pathTo(pod, from.address).by.kind !== 'IP';
+  const keys = [
+    ...(isOutside ? [...exposedServices.map(keyOf), ...world.all('Service').filter(isPublic)] : []),
+    ...(from.pod?.vpc === defaultName ? sharedServices.map(keyOf) : []),
+  ];
+  // A Service that is not in the App, or that has no selector, may have any pod of its namespace.
+  const found = keys.find(
+    (key) =>
+      key.startsWith(`${meta.namespace}/`) &&
+      selects({ matchLabels: (specOf(key).selector ?? {}) as Record<string, string> }, labels),
+  );
+  return found && `Service/${found}`;
 }
 
 function allowingPolicies({ world }: Simulation, from: End, to: End, { protocol, port }: Traffic): string {

@@ -1,17 +1,19 @@
 // The assertions of `subnetes/testing` agree with packets, on random topologies of the patterns. The pods are created first, and the
 // network's objects then arrive in a random order. SEED chooses other topologies.
 import assert from 'node:assert/strict';
+import { ApiObject } from 'cdk8s';
 import fc from 'fast-check';
 import { apiVersion, classLabel } from '../../../src/api/index.ts';
-import { Port } from '../../../src/patterns/index.ts';
+import { ExternalNetwork, Network, Peer, Port } from '../../../src/patterns/index.ts';
 import { simulate } from '../../../src/testing/index.ts';
 import type { Cluster } from '../../support/bed/cluster.ts';
+import { underlayHostAddress } from '../../support/bed/external.ts';
 import { borrowCluster, returnCluster } from '../../support/bed/shared-cluster.ts';
-import { service } from '../../support/expect/objects.ts';
+import { endpointSlices, service } from '../../support/expect/objects.ts';
 import { type Probe, Prober } from '../../support/packets/prober.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../../support/packets/who-asks.ts';
-import { synthesize } from '../../support/patterns/apps.ts';
+import { newChart, synthesize } from '../../support/patterns/apps.ts';
 import { randomTopology, servedPorts } from '../../support/patterns/random-topology.ts';
 
 const firstSeed = Number(process.env.SEED ?? 1);
@@ -31,7 +33,21 @@ async function disagreements(questions: readonly Question[]) {
   return questions.filter(({ allowed }, index) => allowed !== answers[index]![0]);
 }
 
-describe('random topologies of the patterns', function () {
+async function assertAgreement(questions: readonly Question[]) {
+  // Blocked connections prove something only after the Gateways and all allowed paths have come up.
+  let silent = questions.filter(({ allowed }) => allowed);
+  await eventually('every allowed connection is answered', 60, async () => {
+    silent = await disagreements(silent);
+    return silent.length === 0;
+  }).catch(() => assert.fail(silent.map(({ story }) => story).join('\n')));
+  const leaks = await disagreements(questions.filter(({ allowed }) => !allowed));
+  assert.deepEqual(
+    leaks.map(({ story }) => story),
+    [],
+  );
+}
+
+describe('topologies of the patterns', function () {
   this.timeout(400_000);
   let cluster: Cluster;
   let outside: Prober;
@@ -118,17 +134,7 @@ describe('random topologies of the patterns', function () {
         ...ask(prober, key, [router], router),
         ...(floating ? ask(outside, router, [key], floating) : []),
       ]);
-      // Blocked connections prove something only after the Gateways and all allowed paths have come up.
-      let silent = questions.filter(({ allowed }) => allowed);
-      await eventually('every allowed connection is answered', 60, async () => {
-        silent = await disagreements(silent);
-        return silent.length === 0;
-      }).catch(() => assert.fail(silent.map(({ story }) => story).join('\n')));
-      const leaks = await disagreements(questions.filter(({ allowed }) => !allowed));
-      assert.deepEqual(
-        leaks.map(({ story }) => story),
-        [],
-      );
+      await assertAgreement(questions);
       for (const { allowed } of questions) counts[allowed ? 'allowed' : 'blocked']++;
 
       // The cluster chooses the address of a claim's Gateway, so only floating addresses are known there.
@@ -142,5 +148,53 @@ describe('random topologies of the patterns', function () {
 
   it('covered enough connections and source addresses', () => {
     assert.ok(counts.allowed > 100 && counts.blocked > 100 && counts.sources > 5, JSON.stringify(counts));
+  });
+
+  it('leave, expose a Service and share it through the nodes', async () => {
+    const chart = newChart();
+    const shop = new Network(chart, 'shop', { cidr: '10.72.0.0/16', gateway: ExternalNetwork.nodes() });
+    const tiers = (['nodes', true, false] as const).map((egress, index) =>
+      shop.addTier(`t${index}`, { pods: { tier: `t${index}` }, egress }),
+    );
+    const ports = [80, 81].map((port) => ({ name: `p${port}`, protocol: 'TCP', port }));
+    const spec = { type: 'NodePort', ports: ports.map((each) => ({ ...each, nodePort: 30_000 + each.port })) };
+    const web = new ApiObject(chart, 'web', {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'web', namespace: 'shop' },
+      spec,
+    });
+    shop.exposeService(web);
+    shop.shareService(web, { namespaces: ['default'] });
+    const closed = tiers[2]!;
+    closed.connections.allowFrom(Peer.nodes(), Port.tcp(80));
+    closed.connections.allowFrom(Peer.namespace('default'), Port.tcp(81));
+    const wanted = tiers.map(({ name }) => ({ namespace: 'shop', name, labels: { tier: name }, node: 'n2' }));
+    await cluster.apply(shop.namespace!.toJson(), web.toJson(), closed.networkPolicy!.toJson());
+    const pods = await deploy({ chart, pods: wanted, claimed: undefined }, firstSeed);
+    await cluster.apply(...endpointSlices('web', 'shop', ports, [pods[2]!]));
+    const clusterIP = await cluster.kubectl('get', 'service/web', '-n', 'shop', '-o', 'jsonpath={.spec.clusterIP}');
+    const host = await startProber(cluster.bed.external.underlayHost.netns);
+    const proxy = await startProber((await cluster.runPod('proxy', { node: 'n1' })).netns);
+    const network = simulate(chart);
+    const tcp = (who: string, prober: Prober, address: string, port: number, allowed: boolean): Question => ({
+      prober,
+      address,
+      protocol: 'TCP',
+      port,
+      allowed,
+      story: `${who} to ${address}:${port}`,
+    });
+    const leaving = tiers.flatMap((tier, index) =>
+      [underlayHostAddress.far.ipv4, underlayHostAddress.ipv4].map((address) =>
+        tcp(tier.name, pods[index]!.prober, address, 80, network.connection(tier, address, 80).allowed),
+      ),
+    );
+    assert.equal(leaving.filter(({ allowed }) => allowed).length, 2);
+    await assertAgreement([
+      ...leaving,
+      ...ports.map(({ port }) => tcp('host', host, cluster.bed.node('n1').address.ipv4, 30_000 + port, port === 80)),
+      ...ports.map(({ port }) => tcp('proxy', proxy, clusterIP, port, port === 81)),
+    ]);
   });
 });
