@@ -46,7 +46,11 @@ export function lintFindings(
     }
     // Stand-ins permit everything, so a VpcClass or Namespace that refuses a claim is the real one.
     const isRefusedClaim = own?.kind === 'VpcClaim' && (code === 'RefNotPermitted' || code === 'NoClass');
-    return [{ construct, severity: isRefusedClaim ? 'error' : finding.severity, code, message }];
+    const hint =
+      isRefusedClaim && code === 'RefNotPermitted'
+        ? " In a tier, egress: true writes egress: Gateway, and egress: 'nodes' writes egress: Nodes."
+        : '';
+    return [{ construct, severity: isRefusedClaim ? 'error' : finding.severity, code, message: message + hint }];
   });
   return { findings: converted, simulation };
 }

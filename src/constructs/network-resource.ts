@@ -10,6 +10,15 @@ import { validateOnce } from './synthesis.ts';
 
 /** A Subnetes resource in a cdk8s chart. */
 export abstract class NetworkResource extends ApiObject {
+  /** Restores the usual `instanceof`. With the method that ApiObject passes on, every ApiObject would be an instance of every kind. */
+  static override [Symbol.hasInstance]<T extends ApiObject>(
+    this: { readonly prototype: T },
+    value: unknown,
+  ): value is T {
+    // biome-ignore lint/complexity/noThisInStatic: `this` is the subclass on the right of `instanceof`
+    return Function.prototype[Symbol.hasInstance].call(this, value);
+  }
+
   /**
    * @param type apiVersion and kind
    * @param props metadata and spec; a construct inside the spec stands for its name, and the resource is put after it in the output

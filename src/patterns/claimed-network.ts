@@ -6,7 +6,7 @@ import { compare } from '../model/precedence.ts';
 import { ClaimedTier, type ClaimedTierOptions } from './claimed-tier.ts';
 import { ExternalNetwork } from './external-network.ts';
 import { lazyList } from './lazy.ts';
-import { at, refuse, shown } from './mistakes.ts';
+import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
 
 /** The options of a {@link ClaimedNetwork}. */
@@ -65,12 +65,16 @@ export class ClaimedNetwork extends NetworkBase {
   }
 
   /** Lets the namespaces that the VpcClass selects in the default Vpc use a Service. The tier of its pods must still allow `Peer.namespace`. */
-  shareService(service: string | IConstruct): void {
+  shareService(service: string | IConstruct): void;
+  shareService(service: string | IConstruct, ...extra: readonly unknown[]): void {
+    checkNoMore('shareService', extra, 'Pass one Service. The VpcClass chooses the clients.');
     this.#shared.add(this._serviceName(service));
   }
 
   /** Agrees to a peering. A ClaimedNetwork of this App agrees too, and another team must name this claim in its own. The tiers stay closed. */
-  peerWith(other: ClaimedNetwork | ClaimName): void {
+  peerWith(other: ClaimedNetwork | ClaimName): void;
+  peerWith(other: ClaimedNetwork | ClaimName, ...extra: readonly unknown[]): void {
+    checkNoMore('peerWith', extra, 'Call it once for each network.');
     if (other instanceof ClaimedNetwork) {
       this.peerWith({ namespace: other.namespaceName, name: other.name });
       other.peerWith({ namespace: this.namespaceName, name: this.name });

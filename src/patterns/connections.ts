@@ -47,7 +47,7 @@ export class Connections {
     if (!(target?.connections instanceof Connections))
       refuse(
         this.#tier,
-        `allowTo takes a tier, but got ${shown(target)}. To reach hosts outside, set the tier's option egress.`,
+        `allowTo takes a tier, but got ${target instanceof Peer ? 'a Peer' : shown(target)}. To reach hosts outside, set the tier's option egress.`,
       );
     target.connections.#allow([this.#group], ports.flat());
   }

@@ -20,3 +20,9 @@ export function checkChoice<T>(construct: IConstruct, option: string, value: T, 
   if (value !== undefined && !choices.includes(value))
     refuse(construct, `The option ${option} must be one of ${choices.map(shown).join(', ')}, but is ${shown(value)}.`);
 }
+
+/** Throws if a JavaScript program passed further arguments, which would otherwise be dropped without a word. */
+export function checkNoMore(method: string, extra: readonly unknown[], advice: string): void {
+  // `list.map(method)` passes the index and the list too.
+  if (extra.length > 0 && !Array.isArray(extra[1])) throw new Error(`${method} got too many arguments. ${advice}`);
+}

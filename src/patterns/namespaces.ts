@@ -1,5 +1,5 @@
 /** The namespaces of an App's networks. Each has one network, and its Namespace precedes its objects in the output. */
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import { systemNamespace } from '../api/group.ts';
 import { validateOnce } from '../constructs/synthesis.ts';
@@ -27,6 +27,12 @@ export function serveNamespace(network: IConstruct, namespace: string): void {
       network,
       `The network ${other.node.path} already serves namespace ${namespace}, and all pods of a namespace are in one Vpc. Give each network its own name and namespace.`,
     );
+}
+
+/** Removes the namespace that cdk8s gives to all objects of a chart, from an object whose kind has none. */
+export function clusterScoped<T extends ApiObject>(object: T): T {
+  if (object.metadata.namespace !== undefined) object.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
+  return object;
 }
 
 /** `kubectl apply` fails on an object whose Namespace comes later, and a program often creates its workloads before their network. */

@@ -4,7 +4,7 @@ import { Construct, type IConstruct } from 'constructs';
 import { enableChecks } from '../checks/index.ts';
 import { checkOptions } from '../checks/options.ts';
 import { validateOnce } from '../constructs/synthesis.ts';
-import { at, refuse, shown } from './mistakes.ts';
+import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName } from './names.ts';
 import { serveNamespace } from './namespaces.ts';
 import { apiObjectOf } from './pod-selection.ts';
@@ -55,7 +55,9 @@ export abstract class NetworkBase extends Construct {
    * Lets a Service of type NodePort or LoadBalancer answer on the nodes. Pass its name or its construct. The tier of its pods must still
    * allow the clients, which are `Peer.nodes()` unless the Service has `externalTrafficPolicy: Local`.
    */
-  exposeService(service: string | IConstruct): void {
+  exposeService(service: string | IConstruct): void;
+  exposeService(service: string | IConstruct, ...extra: readonly unknown[]): void {
+    checkNoMore('exposeService', extra, 'Call it once for each Service.');
     this._exposed.add(this._serviceName(service));
   }
 

@@ -10,8 +10,9 @@ import { getOrCreate } from '../store/get-or-create.ts';
 import type { ExternalNetwork } from './external-network.ts';
 import { type GatewayOptions, gatewaySpec } from './gateway.ts';
 import { lazyList } from './lazy.ts';
-import { at, refuse, shown } from './mistakes.ts';
+import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName, joinedName } from './names.ts';
+import { clusterScoped } from './namespaces.ts';
 import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
 import { apiObjectOf } from './pod-selection.ts';
 import { RangePlan } from './ranges.ts';
@@ -77,9 +78,9 @@ export class Network extends NetworkBase {
       apiObjectOf(props.namespace) ?? (props.createNamespace === false ? undefined : this.#newNamespace());
     this.namespace?.metadata.addLabel(defaultSubnetLabel, 'never');
     const metadata = { name: this.name };
-    this.vpc = new Vpc(this, 'Vpc', { metadata, spec: this.#vpcSpec(props) });
+    this.vpc = clusterScoped(new Vpc(this, 'Vpc', { metadata, spec: this.#vpcSpec(props) }));
     const spec = props.gateway === undefined ? undefined : { ...gatewaySpec(this, props.gateway), vpc: this.name };
-    this.gateway = spec && new Gateway(this, 'Gateway', { metadata, spec });
+    this.gateway = spec && clusterScoped(new Gateway(this, 'Gateway', { metadata, spec }));
     this.#context = { plan, gateway: this.gateway, external: spec?.external.subnet as string | undefined };
   }
 
@@ -94,7 +95,9 @@ export class Network extends NetworkBase {
   }
 
   /** Creates routes in both directions to another Network, a Vpc construct, or an existing Vpc by its name. The tiers stay closed. */
-  peerWith(other: Network | Vpc | string): VpcPeering {
+  peerWith(other: Network | Vpc | string): VpcPeering;
+  peerWith(other: Network | Vpc | string, ...extra: readonly unknown[]): VpcPeering {
+    checkNoMore('peerWith', extra, 'Call it once for each network.');
     if (!(other instanceof Network || other instanceof Vpc || typeof other === 'string'))
       refuse(this, `peerWith takes a Network, a Vpc or the name of a Vpc, but got ${shown(other)}.`);
     const name = typeof other === 'string' ? checkedName(this, 'The name of the other Vpc', other) : other.name;
@@ -104,10 +107,12 @@ export class Network extends NetworkBase {
     const peering = getOrCreate(this.#peerings, name, () => {
       // The two Vpcs of a peering cannot be changed, so their order must not depend on which network was asked.
       const [vpc, peer] = this.name < name ? [this.name, name] : [name, this.name];
-      return new VpcPeering(this, `Peering-${name}`, {
-        metadata: { name: joinedName(vpc, peer) },
-        spec: { vpc, peer },
-      });
+      return clusterScoped(
+        new VpcPeering(this, `Peering-${name}`, {
+          metadata: { name: joinedName(vpc, peer) },
+          spec: { vpc, peer },
+        }),
+      );
     });
     if (other instanceof Network) other.#peerings.set(this.name, peering);
     return peering;
@@ -151,11 +156,13 @@ export class Network extends NetworkBase {
   }
 
   #newNamespace(): ApiObject {
-    return new ApiObject(this, 'Namespace', {
-      apiVersion: 'v1',
-      kind: 'Namespace',
-      metadata: { name: this.namespaceName },
-    });
+    return clusterScoped(
+      new ApiObject(this, 'Namespace', {
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name: this.namespaceName },
+      }),
+    );
   }
 
   /** The Vpc lists the DNS Service itself, because the NetworkConfig of a cluster may list none. */

@@ -1,7 +1,7 @@
 /** The sources of connections that are not tiers of the App. */
 import { formatCidr } from '../net/cidr.ts';
 import { internalRanges } from '../net/internal-ranges.ts';
-import { shown } from './mistakes.ts';
+import { checkNoMore, shown } from './mistakes.ts';
 import { checkedCidr } from './ranges.ts';
 
 /** @internal An entry of a rule's `peers`. */
@@ -20,12 +20,16 @@ export class Peer {
   }
 
   /** Every source that has a route to the tier, which includes all other tiers. It does not create a route from outside. */
-  static any(): Peer {
+  static any(): Peer;
+  static any(...extra: readonly unknown[]): Peer {
+    checkNoMore('Peer.any', extra, 'For a range, use Peer.cidr.');
     return new Peer([undefined]);
   }
 
   /** An IPv4 or IPv6 range such as `192.0.2.0/24`, or a single address. */
-  static cidr(cidr: string): Peer {
+  static cidr(cidr: string): Peer;
+  static cidr(cidr: string, ...extra: readonly unknown[]): Peer {
+    checkNoMore('Peer.cidr', extra, 'Call allowFrom once for each range.');
     return new Peer([{ cidr: formatCidr(checkedCidr('The range of Peer.cidr', cidr)) }]);
   }
 
@@ -44,7 +48,9 @@ export class Peer {
   }
 
   /** All pods of a namespace, such as the clients of a shared Service. The tier gets a NetworkPolicy for this peer, so ICMP is not possible. */
-  static namespace(name: string): Peer {
+  static namespace(name: string): Peer;
+  static namespace(name: string, ...extra: readonly unknown[]): Peer {
+    checkNoMore('Peer.namespace', extra, 'Call allowFrom once for each namespace.');
     if (typeof name !== 'string')
       throw new Error(`Peer.namespace takes the name of a namespace, but got ${shown(name)}.`);
     return new Peer([], name);

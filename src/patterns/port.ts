@@ -1,6 +1,6 @@
 /** Protocols and ports, for connections and for assertions. */
 import type { SecurityGroupPortProps } from '../constructs/index.ts';
-import { shown } from './mistakes.ts';
+import { checkNoMore, shown } from './mistakes.ts';
 
 /** A protocol with destination ports. The port is the one on which the pod listens, and not the port of a Service. */
 export class Port {
@@ -39,22 +39,30 @@ export class Port {
   }
 
   /** Every TCP port. */
-  static allTcp(): Port {
+  static allTcp(): Port;
+  static allTcp(...extra: readonly unknown[]): Port {
+    checkNoMore('Port.allTcp', extra, 'For one port, use Port.tcp or Port.udp.');
     return new Port({ protocol: 'TCP' });
   }
 
   /** Every UDP port. */
-  static allUdp(): Port {
+  static allUdp(): Port;
+  static allUdp(...extra: readonly unknown[]): Port {
+    checkNoMore('Port.allUdp', extra, 'For one port, use Port.tcp or Port.udp.');
     return new Port({ protocol: 'UDP' });
   }
 
   /** ICMP and ICMPv6, which ping uses. */
-  static icmp(): Port {
+  static icmp(): Port;
+  static icmp(...extra: readonly unknown[]): Port {
+    checkNoMore('Port.icmp', extra, 'It always allows every ICMP type.');
     return new Port({ protocol: 'ICMP' });
   }
 
   /** Every protocol and port. */
-  static allTraffic(): Port {
+  static allTraffic(): Port;
+  static allTraffic(...extra: readonly unknown[]): Port {
+    checkNoMore('Port.allTraffic', extra, 'For one port, use Port.tcp or Port.udp.');
     return new Port();
   }
 
@@ -74,11 +82,7 @@ export class Port {
 type Protocol = SecurityGroupPortProps['protocol'];
 
 function single(protocol: Protocol, ports: readonly number[]): SecurityGroupPortProps {
-  // `[80, 443].map(Port.tcp)` passes the index and the list too.
-  if (ports.length > 1 && !Array.isArray(ports[2]))
-    throw new Error(
-      `Port.${protocol.toLowerCase()} takes one port. Pass a list such as [Port.tcp(80), Port.tcp(443)].`,
-    );
+  checkNoMore(`Port.${protocol.toLowerCase()}`, ports.slice(1), 'Pass a list such as [Port.tcp(80), Port.tcp(443)].');
   return range(protocol, ports[0]!, ports[0]!);
 }
 

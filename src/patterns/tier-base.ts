@@ -19,7 +19,7 @@ import { formatAddress, parseAddress } from '../net/address.ts';
 import { type Cidr, contains, formatCidr, networkOfOne } from '../net/cidr.ts';
 import { type Connectable, Connections } from './connections.ts';
 import { lazy } from './lazy.ts';
-import { at, refuse, shown } from './mistakes.ts';
+import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName, joinedName } from './names.ts';
 import { NamespacePolicy } from './namespace-policy.ts';
 import type { NetworkBase } from './network-base.ts';
@@ -104,7 +104,13 @@ export abstract class TierBase extends Construct implements Connectable {
    * Gives a pod or virtual machine an address that it keeps. The address is a host number within the tier's ranges, such as `10`, or a
    * complete address, or one of each family. Without an address, the cluster chooses one.
    */
-  addFixedAddress(target: AddressTarget, address?: number | string | readonly string[]): IP {
+  addFixedAddress(target: AddressTarget, address?: number | string | readonly string[]): IP;
+  addFixedAddress(
+    target: AddressTarget,
+    address?: number | string | readonly string[],
+    ...extra: readonly unknown[]
+  ): IP {
+    checkNoMore('addFixedAddress', extra, 'Pass two addresses as a list.');
     if (address !== undefined && this._ranges.length === 0)
       refuse(
         this,
@@ -121,7 +127,9 @@ export abstract class TierBase extends Construct implements Connectable {
    * Gives a pod or virtual machine an address of the external network. The target also leaves with that address, even from a tier
    * without egress. Clients still need `connections.allowFrom`. Without an address, the cluster chooses one.
    */
-  addFloatingAddress(target: AddressTarget, address?: string | readonly string[]): IP {
+  addFloatingAddress(target: AddressTarget, address?: string | readonly string[]): IP;
+  addFloatingAddress(target: AddressTarget, address?: string | readonly string[], ...extra: readonly unknown[]): IP {
+    checkNoMore('addFloatingAddress', extra, 'Pass two addresses as a list.');
     if (this._external === undefined)
       refuse(
         this,

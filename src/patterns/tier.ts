@@ -1,10 +1,17 @@
 /** A tier of a Network. */
 import { namespaceNameLabel } from '../api/group.ts';
 import { checkOptions, listOf } from '../checks/options.ts';
-import { type Gateway, Subnet, type SubnetEgressProps, type SubnetSpecProps } from '../constructs/index.ts';
+import {
+  type Gateway,
+  type GatewaySpecProps,
+  Subnet,
+  type SubnetEgressProps,
+  type SubnetSpecProps,
+} from '../constructs/index.ts';
 import { type Cidr, formatCidr } from '../net/cidr.ts';
 import { lazy } from './lazy.ts';
 import { at, checkChoice, refuse } from './mistakes.ts';
+import { clusterScoped } from './namespaces.ts';
 import type { NetworkBase } from './network-base.ts';
 import { checkedCidrs, type RangePlan } from './ranges.ts';
 import { TierBase, type TierBaseOptions } from './tier-base.ts';
@@ -68,19 +75,21 @@ export class Tier extends TierBase {
     this.cidrs = this._ranges.map(formatCidr);
     this.subnetName = this.securityGroup.name;
     // The Subnet follows the SecurityGroup in the output, so that no pod starts before its tier is closed.
-    this.subnet = new Subnet(this, 'Subnet', {
-      metadata: { name: this.subnetName },
-      spec: {
-        ...subnet,
-        vpc: network.name,
-        cidrs: this.cidrs,
-        namespaceSelector: { matchLabels: { [namespaceNameLabel]: network.namespaceName } },
-        podSelector: this._podSelector,
-        retain: subnet.retain ?? 'StatefulSetsAndVirtualMachines',
-        // In a private Vpc, `Auto` lets only the pods with a floating address leave.
-        egress: egress ?? lazy(() => ({ mode: this._hasFloatingAddress ? 'Auto' : 'None' })),
-      },
-    });
+    this.subnet = clusterScoped(
+      new Subnet(this, 'Subnet', {
+        metadata: { name: this.subnetName },
+        spec: {
+          ...subnet,
+          vpc: network.name,
+          cidrs: this.cidrs,
+          namespaceSelector: { matchLabels: { [namespaceNameLabel]: network.namespaceName } },
+          podSelector: this._podSelector,
+          retain: subnet.retain ?? 'StatefulSetsAndVirtualMachines',
+          // In a private Vpc, `Auto` lets only the pods with a floating address leave.
+          egress: egress ?? lazy(() => ({ mode: this._hasFloatingAddress ? 'Auto' : 'None' })),
+        },
+      }),
+    );
   }
 
   /** @internal */
@@ -98,6 +107,13 @@ export class Tier extends TierBase {
       refuse(
         this,
         "egress: true needs a Gateway. Give the network the option gateway: ExternalNetwork.fromName('campus'), or write egress: 'nodes' to leave through each pod's node.",
+      );
+    const { addresses = [] } = (gateway.toJson().spec as GatewaySpecProps).external;
+    const missing = listOf(egressAddress).find((address) => !addresses.includes(address));
+    if (missing !== undefined)
+      refuse(
+        this,
+        `The Gateway lacks the egressAddress ${missing}. Add it to addresses in the network's option gateway.`,
       );
     return {
       mode: 'Centralized',

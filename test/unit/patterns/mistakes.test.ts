@@ -81,6 +81,13 @@ const errors: Mistakes = {
     ({ db }) => db.addFloatingAddress('db-0', db.cidrs[0]!.replace('0/24', '9')),
     /only addresses of the external network/,
   ],
+  'a Subnet as a peer': [({ db, web }) => db.connections.allowFrom(web.subnet as never, Port.icmp()), /takes a tier/],
+  'a peering with a Subnet': [({ shop, web }) => shop.peerWith(web.subnet as never), /takes a Network/],
+  'two peers in one call': [({ shop }) => Reflect.apply(shop.peerWith, shop, ['a', 'b']), /too many arguments/],
+  'an invalid Deployment': [
+    ({ chart }) => workload(chart, 'shop/x', { tier: 'web' }).addJsonPatch(JsonPatch.add('/spec/replicas', 'two')),
+    /Deployment-x\] .*\(InvalidField\)/,
+  ],
   'port 0': [() => Port.tcp(0), /1 to 65535/],
   'no port': [({ db }) => db.connections.allowFrom(Peer.any(), []), /needs a port/],
   'an undefined peer': [({ db }) => db.connections.allowFrom(undefined as never, Port.icmp()), /takes a tier/],

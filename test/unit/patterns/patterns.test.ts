@@ -97,6 +97,21 @@ describe('a Network', () => {
     }
   });
 
+  it('follows the connections of cdk8s-plus, in a chart with a namespace', () => {
+    const { chart } = threeTiers(new Chart(new App(), 'chart', { namespace: 'shop' }));
+    const deployment = (tier: string) =>
+      new kplus.Deployment(chart, tier, {
+        podMetadata: { labels: { tier } },
+        containers: [{ image: 'example', portNumber: 80 }],
+      });
+    const [web, api] = [deployment('web'), deployment('api')];
+    web.connections.allowTo(api);
+    const { objects } = synthesize(chart);
+    for (const id of ['Namespace/shop', 'Vpc/shop', 'Gateway/shop', 'Subnet/shop-db'])
+      assert.equal(objects.get(id).metadata.namespace, undefined, id);
+    simulate(chart).assertReaches(web, api, 80);
+  });
+
   it('puts its Namespace before workloads that the program created earlier, in any chart', () => {
     const app = new App();
     const early = workload(new Chart(app, 'early'), 'shop/a', { app: 'a' });

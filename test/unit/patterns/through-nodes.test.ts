@@ -35,7 +35,8 @@ describe('a network that uses the nodes', () => {
       const rest = shop.addTier('rest', { pods: 'others' });
       const proxy = workload(chart, 'ingress/proxy', { app: 'proxy' });
       shop.exposeService(pods.exposeViaService({ name: 'web', serviceType: kplus.ServiceType.NODE_PORT }));
-      shop.shareService('web', { namespaces: ['ingress'] });
+      if (shop instanceof Network) shop.shareService('web', { namespaces: ['ingress'] });
+      else shop.shareService('web');
       for (const peer of [Peer.nodes(), Peer.namespace('ingress')]) web.connections.allowFrom(peer, Port.tcp(80));
       const { objects, warnings } = synthesize(chart);
       assert.deepEqual(warnings, []);
