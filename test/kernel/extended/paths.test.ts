@@ -165,7 +165,7 @@ describe('offloads, fragments and SCTP', function () {
       const address = at[to]![0]!;
       await reached(from, address, nodePort);
       assert.deepEqual(await ask(from, address, nodePort, ['tcp:4000000', 'udp:100', 'sctp:10']), {});
-      // These are lost, as docs/guides/services-and-policies.md says.
+      // These are lost, as docs/guides/services.md says.
       await ask(from, address, nodePort, nodePort === 30001 ? ['sctp:200000'] : ['udp:1460']);
       assert.doesNotMatch((await run('ip', ['-n', netns[from]!, 'route', 'get', address])).stdout, /mtu/);
     }

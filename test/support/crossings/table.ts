@@ -164,7 +164,7 @@ const leaves = (outcome: Outcome): Outcomes => ({
   'to the metadata address': outcome,
 });
 
-/** docs/guides/services-and-policies.md: the node hides a client from outside if the pod's answers would leave another way. */
+/** docs/guides/services.md: the node hides a client from outside if the pod's answers would leave another way. */
 const hidesClients: Outcomes = {
   'from outside to its NodePort': 'pod as forwarded',
   'from outside to its hostPort': 'pod as forwarded',
@@ -412,7 +412,7 @@ export const features: Readonly<Record<string, Feature>> = {
     objects: (namespace) => [`NetworkPolicy ${namespace}/out {podSelector: {}, policyTypes: [Egress]}`],
     allows: { egress: [] },
   },
-  // docs/guides/services-and-policies.md: a range with a node's InternalIP admits that node, but not the clients that it hides.
+  // docs/guides/network-policies.md: a range with a node's InternalIP admits that node, but not the clients that it hides.
   'a policy that allows pods and a node': {
     objects: (namespace) => [
       `NetworkPolicy ${namespace}/some {podSelector: {}, policyTypes: [Ingress, Egress],
