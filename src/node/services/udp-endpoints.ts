@@ -1,9 +1,12 @@
 /** Which endpoints OVN may choose for the UDP ports of Services. A flow to any other endpoint is stale. */
 import type { Inputs } from '../../model/facts.ts';
 import { familyOf } from '../../net/address.ts';
-import type { Derivation } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { wantsStrict } from '../../topology/addressing/enforcement.ts';
-import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
+import { sharingVpcs } from '../../topology/addressing/service-links.ts';
+import { offeredBy } from '../../topology/services/offers-in-status.ts';
+import { relaysOf, throughRelays } from '../../topology/services/relay-ports.ts';
+import { addressesOfService, isForwarded, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
 import { type Target, targets } from './ways.ts';
 
 /** An address and port of a Service, and one of its endpoints. */
@@ -33,8 +36,8 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
     if (!service || !isForwarded(service) || !service.ports.some(({ protocol }) => protocol === 'UDP')) return [];
     const { clusterIPs, externalIPs } = addressesOfService(world, service);
     const outer = [...new Set([...externalIPs, ...service.ingress])];
-    return world
-      .derive(serviceRoutes, key)
+    const routes = world.derive(serviceRoutes, key);
+    return [...routes, ...sharedRoutes(world, key, routes)]
       .filter(({ protocol }) => protocol === 'UDP')
       .flatMap(({ family, port, nodePort, cluster, local }) => {
         const behind = (door: UdpEndpoint['service'], isLocal: boolean): readonly UdpEndpoint[] =>
@@ -48,3 +51,12 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
       });
   },
 };
+
+/** The default Vpc reaches the endpoints of a shared Service at their relay ports. */
+function sharedRoutes(world: World<Inputs>, key: string, routes: readonly ServiceRoute[]): readonly ServiceRoute[] {
+  return world.derive(sharingVpcs, '').flatMap((vpc) => {
+    const link = world.get('Vpc', vpc)?.serviceLink;
+    if (link === undefined || !offeredBy(world, vpc, 'sharedServices').includes(key)) return [];
+    return routes.map((route) => throughRelays(world.derive(relaysOf, vpc, 'sharedServices'), key, route, link));
+  });
+}

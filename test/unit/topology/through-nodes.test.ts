@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { openedSubnets } from '../../../operator/cli/install/opened-subnets.ts';
 import { throughNodesView } from '../../../src/explain/features/through-nodes.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
+import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { closedDoors } from '../../../src/preview/doors.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
 import { openDestinations, whyClosed } from '../../../src/topology/egress/open-destinations.ts';
@@ -111,6 +112,22 @@ describe('a private Vpc through the nodes', () => {
         'red/web',
       ).length;
     assert.deepEqual([closedBy('203.0.113.0/24'), closedBy('169.254.32.0/19')], [1, 0]);
+  });
+
+  it("lets agents end the UDP flows to a shared Service by the ports that OVN's load balancer has", () => {
+    const before = start();
+    const history = before.apply(
+      `Vpc red {${shared}}`,
+      web('red', 'ClusterIP').replace('port: 80', 'port: 80, protocol: UDP'),
+      `EndpointSlice red/web with {labels: {kubernetes.io/service-name: web}, addressType: IPv4, ports: [{port: 80, protocol: UDP}],
+        endpoints: [{addresses: [${before.status('IP/red/web').ipv4}], targetRef: {kind: Pod, namespace: red, name: web}}]}`,
+    );
+    const inOvn = history
+      .rows('Service/red/web', 'Load_Balancer')
+      .flatMap(({ columns }) => [...(columns.vips as ReadonlyMap<string, string>).values()]);
+    const known = history.now.world.derive(udpEndpoints, '').get('red/web') ?? [];
+    assert.equal(new Set(inOvn).size, 2);
+    assert.deepEqual(new Set(known.map(({ endpoint }) => `${endpoint.address}:${endpoint.port}`)), new Set(inOvn));
   });
 
   it('gives a claim only what its class grants', () => {
