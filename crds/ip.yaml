@@ -585,6 +585,15 @@ spec:
                   type: string
                   description: The pod's node, if it translates this floating address in place of the Gateway's active node.
                   maxLength: 253
+                egresses:
+                  type: array
+                  description: The Egresses that apply to this address, in the order in which they apply; at most the first 64.
+                  maxItems: 64
+                  items:
+                    type: string
+                    description: An Egress.
+                    maxLength: 253
+                  x-kubernetes-list-type: atomic
                 translatedTo:
                   type: array
                   description: The pod's own addresses to which the Gateway translates this floating address.

@@ -978,6 +978,15 @@ spec:
                   enum:
                     - Evict
                     - Report
+                loadBalancerCidrs:
+                  type: array
+                  description: The ranges of the LoadBalancerIPPools that the nodes serve, at most 1024. A node drops packets for these ranges that no Service takes.
+                  maxItems: 1024
+                  items:
+                    type: string
+                    description: A range.
+                    maxLength: 43
+                  x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
                   description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.

@@ -18,6 +18,7 @@ import { kernelHealth } from './kernel-features.ts';
 import { mirrorsHealth } from './mirrors/health.ts';
 import { probeSteeringHealth } from './node-links/probe-steering.ts';
 import { chainedPluginsHealth } from './pods/chained-plugins.ts';
+import { podMtuHealth } from './pods/outdated-mtu.ts';
 import { providerNetworksHealth } from './provider-networks.ts';
 import { qosHealth } from './qos/ceilings.ts';
 import { hardwareOffloadHealth } from './uplinks/hardware-offload.ts';
@@ -41,6 +42,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   probeSteeringHealth,
   sharedLimitsHealth,
   chainedPluginsHealth,
+  podMtuHealth,
   attachmentsHealth,
   kernelHealth,
   tunnelProbesHealth,

@@ -27,6 +27,7 @@ import { ceilingsKernel, ceilingsNote } from './qos/ceilings.ts';
 import { routedRoutesKernel } from './routed/routes.ts';
 import { routedUplinksKernel } from './routed/uplinks.ts';
 import { servicesKernel } from './services/kernel.ts';
+import { unservedAddressesKernel } from './services/unserved-addresses.ts';
 import { addressChecksKernel } from './uplinks/address-checks.ts';
 import { advertisementsKernel } from './uplinks/advertisements.ts';
 import { uplinkShieldKernel, uplinksKernel } from './uplinks/kernel.ts';
@@ -54,6 +55,7 @@ export interface KernelFeature {
 export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'egress', kernel: egressKernel },
   { name: 'services', kernel: servicesKernel },
+  { name: 'unserved-addresses', kernel: unservedAddressesKernel, note: String },
   { name: 'tunnels', kernel: tunnelsKernel, isLocal: true },
   { name: 'attachments', kernel: attachmentsKernel },
   { name: 'node-links', kernel: nodeLinksKernel },

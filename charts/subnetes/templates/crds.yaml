@@ -5709,6 +5709,15 @@ spec:
                   type: string
                   description: The pod's node, if it translates this floating address in place of the Gateway's active node.
                   maxLength: 253
+                egresses:
+                  type: array
+                  description: The Egresses that apply to this address, in the order in which they apply; at most the first 64.
+                  maxItems: 64
+                  items:
+                    type: string
+                    description: An Egress.
+                    maxLength: 253
+                  x-kubernetes-list-type: atomic
                 translatedTo:
                   type: array
                   description: The pod's own addresses to which the Gateway translates this floating address.
@@ -12181,6 +12190,15 @@ spec:
                   enum:
                     - Evict
                     - Report
+                loadBalancerCidrs:
+                  type: array
+                  description: The ranges of the LoadBalancerIPPools that the nodes serve, at most 1024. A node drops packets for these ranges that no Service takes.
+                  maxItems: 1024
+                  items:
+                    type: string
+                    description: A range.
+                    maxLength: 43
+                  x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
                   description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.

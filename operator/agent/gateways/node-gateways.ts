@@ -4,12 +4,14 @@ import { type Gateway, kinds } from '../../../src/api/index.ts';
 import { type KubeClient, type KubeObject, Reflector } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import { compare } from '../../../src/model/precedence.ts';
+import { gatewaySnat } from '../../../src/node/connections/gateway-snat.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { announcements, gatewayPlaceOf, nodeTranslations } from '../../../src/node/gateways/gateways-on-node.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { gatewayLinks } from '../../../src/node/node-links/node-links.ts';
 import { gatewayRouterName } from '../../../src/northbound/names.ts';
 import type { Store } from '../../../src/store/store.ts';
+import { GatewayFlows } from '../connections/gateway-flows.ts';
 import type { Followed } from '../followed.ts';
 import { flushConnections } from '../host/control-socket.ts';
 import { Announcer } from './announcer.ts';
@@ -32,6 +34,7 @@ export class NodeGateways {
   readonly #node: string;
   readonly #watch: Reflector<KubeObject>;
   readonly #announcer: Announcer;
+  readonly #flows: GatewayFlows;
   readonly #translations: Translations;
 
   constructor({ node, store, client, folder, onFacts, onBug, log }: NodeGatewaysOptions) {
@@ -47,12 +50,14 @@ export class NodeGateways {
       log,
     });
     this.#announcer = new Announcer(log);
+    this.#flows = new GatewayFlows(store, log);
     this.#translations = new Translations({
       client,
       file: join(folder, 'holders.json'),
       // Older versions of OVN name a zone by a UUID of the southbound database.
       zoneOf: (gateway) => store.world.get('Zones', local)?.byPort.get(`${gatewayRouterName(gateway)}_dnat`),
       flush: (flush) => flushConnections(datapathOf(store.world), flush),
+      onEgresses: (...change) => this.#flows.setEgresses(...change),
       onBug,
       log,
     });
@@ -76,6 +81,11 @@ export class NodeGateways {
       (wanted) => this.#translations.want(wanted),
     );
     followed.add(
+      'SNAT of Gateways',
+      (world) => world.derive(gatewaySnat, this.#node),
+      (wanted) => this.#flows.want(wanted),
+    );
+    followed.add(
       'announcements of Gateways',
       (world) => world.derive(announcements, this.#node),
       (wanted) => this.#announcer.want(wanted),
@@ -85,6 +95,6 @@ export class NodeGateways {
   /** Resolves when nothing is under way any more. */
   async stop(): Promise<void> {
     this.#announcer.stop();
-    await Promise.all([this.#watch.stop(), this.#translations.stop()]);
+    await Promise.all([this.#watch.stop(), this.#translations.stop(), this.#flows.stop()]);
   }
 }

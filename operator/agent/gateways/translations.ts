@@ -22,12 +22,17 @@ export type TranslationsOptions = {
   /** The zone in which a Gateway translates destinations, if it is known. */
   readonly zoneOf: (gateway: string) => number | undefined;
   readonly flush: (flush: Flush) => Promise<unknown>;
+  /** Called with the Egresses of each address that the watches show, and with whether its pod was running before. */
+  readonly onEgresses?: (vpc: string, address: string, egresses: readonly string[], isRunning: boolean) => void;
   readonly onBug: (error: unknown) => void;
   readonly log: Log;
 };
 
 /** What is kept of an IP. */
-type HeldIP = KubeObject & { readonly holdings?: readonly Holding[] };
+type HeldIP = KubeObject & {
+  readonly holdings?: readonly Holding[];
+  readonly egresses?: readonly string[] | undefined;
+};
 
 /** The scope of floating addresses, whose holder is a pod's address. No Subnet has this name. */
 const floatingScope = '';
@@ -94,6 +99,8 @@ export class Translations {
   #watch(subnet: string, vpc: string): Reflector<HeldIP> {
     const { client, log, onBug } = this.#options;
     const known = new Map<string, readonly Holding[]>();
+    /** The IPs whose status has been written. */
+    const reported = new Set<string>();
     let isListed = false;
     const isCurrent = () => this.#watches.get(subnet) === watch;
     const watch: Reflector<HeldIP> = new Reflector<HeldIP>(client, kinds.IP, {
@@ -103,6 +110,11 @@ export class Translations {
         const [before, now] = [known.get(key) ?? [], type === 'put' ? (object.holdings ?? []) : []];
         if (type === 'put') known.set(key, now);
         else known.delete(key);
+        const egresses = now.length > 0 ? object.egresses : undefined;
+        for (const [address] of egresses ? now : before)
+          this.#options.onEgresses?.(vpc, address, egresses ?? [], egresses !== undefined && reported.has(key));
+        if (egresses) reported.add(key);
+        else reported.delete(key);
         if (isListed && isCurrent()) this.#release(vpc, this.#holders.change(subnet, before, now));
       },
       onResync: () => {
@@ -146,12 +158,14 @@ export class Translations {
 function heldIP(object: HeldIP): HeldIP {
   if (object.holdings) return object;
   const ip = ipFacts(object as unknown as IP);
+  const { status } = object as unknown as IP;
   const holder = holderOf(ip);
   // An IP that is refused can name the address of another.
   const addresses = ip.made ? claimedAddresses(ip) : [ip.held.ipv4, ip.held.ipv6];
   const { name, namespace, uid, resourceVersion } = object.metadata;
   return {
     ...({ metadata: { name, namespace, uid, resourceVersion } } as KubeObject),
+    egresses: status && (status.egresses ?? []),
     holdings: addresses.flatMap((address) => (address && holder ? [[address, holder] as const] : [])),
   };
 }

@@ -92,7 +92,8 @@ function ask(path: string, command: string, params: readonly string[], timeoutMs
     socket.on('close', () => fail('closed the connection'));
     socket.on('data', (part: string) => {
       text += part;
-      const answer = parsed(text);
+      // A listing of connections arrives in thousands of parts.
+      const answer = part.includes('}') ? parsed(text) : undefined;
       if (!answer) return;
       if (typeof answer.result === 'string') settle(() => resolve(String(answer.result).trim()));
       else fail(`refused: ${String(answer.error).trim()}`);

@@ -21,6 +21,7 @@ import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
 import { sequenceCheck } from './sequence-check.ts';
 import { services } from './services.ts';
+import { staleConnectionAttempts, staleMasquerading, untranslatedPodFlows } from './stale-connections.ts';
 import { standIns } from './stand-ins.ts';
 import { tunnelProbes } from './tunnel-probes.ts';
 import { uplinks } from './uplinks.ts';
@@ -35,6 +36,9 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   gateways,
   routedGateways,
   services,
+  staleConnectionAttempts,
+  staleMasquerading,
+  untranslatedPodFlows,
   bgp,
   domainNames,
   encryption,

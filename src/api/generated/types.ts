@@ -1890,6 +1890,10 @@ export interface IPStatus {
    */
   readonly translatedOn?: string;
   /**
+   * The Egresses that apply to this address, in the order in which they apply; at most the first 64.
+   */
+  readonly egresses?: readonly string[];
+  /**
    * The pod's own addresses to which the Gateway translates this floating address.
    */
   readonly translatedTo?: readonly string[];
@@ -4051,6 +4055,10 @@ export interface NetworkConfigStatus {
    * What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
+  /**
+   * The ranges of the LoadBalancerIPPools that the nodes serve, at most 1024. A node drops packets for these ranges that no Service takes.
+   */
+  readonly loadBalancerCidrs?: readonly string[];
   /**
    * When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
    */

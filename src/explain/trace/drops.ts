@@ -175,6 +175,11 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
       return plain(`Dropped by ${router}: its policy route with priority ${route} says so.`, [owner]);
     if (priority === routerPriority.unserved)
       return plain(`Dropped by ${router}: no Service answers at ${receiver}.`, [owner]);
+    if (priority === routerPriority.serviceRanges)
+      return plain(
+        `Dropped by ${router}: ${receiver} is in the cluster's Service range, and no Service of this Vpc or of its spec.clusterServices answers there.`,
+        [owner],
+      );
     const { by, service } = pathOf({ world, packet }) ?? {};
     if (by?.kind === 'Egress' && priority >= routerPriority.egressRest && priority < routerPriority.floating)
       return plain(

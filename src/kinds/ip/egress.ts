@@ -32,6 +32,19 @@ function egressesOf(world: World<Inputs>, key: string, vpc: string | undefined):
   return [...new Set(world.derive(candidatesOf, key).flatMap((each) => world.derive(egressesOfIP, each).joined))];
 }
 
+/** `maxItems` of `status.egresses`. */
+const MAX_REPORTED = 64;
+
+/** `status.egresses`. The agent of a Gateway's node does not see the pod's labels, and learns from this list which flows a change concerns. */
+export function reportedEgresses(
+  world: World<Inputs>,
+  key: string,
+  vpc: string | undefined,
+): readonly string[] | undefined {
+  const names = egressesOf(world, key, vpc).filter((name) => world.derive(egressWay, name)?.state !== 'waiting');
+  return names.length > 0 ? names.slice(0, MAX_REPORTED) : undefined;
+}
+
 /** The places of an IP's port in the groups of its Egresses. */
 export function egressGroups(
   context: Northbound,

@@ -32,6 +32,8 @@ export const routerPriority = {
   nodeLocal: 16_950,
   /** Answers of a Service's endpoints, which leave through the Gateway that the client used. */
   answers: 16_900,
+  /** The Service ranges in a Vpc without nodeAttachment, whose Subnets, routes and clients outside may have such addresses. */
+  serviceRanges: 16_850,
   /** Pods with a floating address, which leave through its Gateway. */
   floating: 16_800,
   /** Pods of Egresses that no policy has sent to a Gateway: they must not leave as their Subnet does. */

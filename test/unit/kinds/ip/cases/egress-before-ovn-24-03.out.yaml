@@ -76,3 +76,5 @@ reports:
       node: n1
       uid: u1
       port: finance.pay-x
+      egresses:
+        - bank

@@ -57,6 +57,8 @@ rows:
       mtu: "1342"
       rdnss: fd00:96::a
       send_periodic: "true"
+    options:
+      gateway_mtu: "1342"
   Subnet/db Logical_Switch_Port:
     in: <Subnet/db Logical_Switch>
     name: subnet/db/switch

@@ -1,0 +1,73 @@
+/**
+ * Searches a connection table several times after a change. The agent can't see when OVN has applied the change, and until then the next packet
+ * recreates a deleted entry as it was.
+ */
+import type { Log } from '../../../src/log.ts';
+
+/** Milliseconds after a change during which the searches go on. */
+const WINDOW_MS = 60_000;
+const FIRST_PAUSE_MS = 1_000;
+const SHORT_PAUSE_MS = 2_000;
+/** A pause is at least this many times as long as a search that found nothing, so that a large table does not keep the node busy. */
+const REST_FACTOR = 4;
+
+/** Deletes the entries that the recent changes have outdated. Resolves to whether it found any. */
+export type Sweep<Change> = (changes: readonly Change[], signal: AbortSignal) => Promise<boolean>;
+
+/** The searches of one table, one at a time. */
+export class Sweeps<Change> {
+  readonly #sweep: Sweep<Change>;
+  readonly #log: Log;
+  readonly #stopping = new AbortController();
+  #changes: { readonly change: Change; readonly at: number }[] = [];
+  #timer: NodeJS.Timeout | undefined;
+  #dueAt = Number.POSITIVE_INFINITY;
+  #restsUntil = 0;
+  #running: Promise<void> | undefined;
+
+  constructor(sweep: Sweep<Change>, log: Log) {
+    this.#sweep = sweep;
+    this.#log = log;
+  }
+
+  /** Notes a change. All searches of the next minute get it. */
+  add(change: Change): void {
+    this.#changes.push({ change, at: performance.now() });
+    if (!this.#running) this.#schedule(FIRST_PAUSE_MS);
+  }
+
+  /** Resolves when no search is under way. */
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    clearTimeout(this.#timer);
+    await this.#running;
+  }
+
+  #schedule(pauseMs: number): void {
+    const now = performance.now();
+    const dueAt = Math.max(now + pauseMs, this.#restsUntil);
+    if (this.#stopping.signal.aborted || dueAt >= this.#dueAt) return;
+    clearTimeout(this.#timer);
+    this.#dueAt = dueAt;
+    this.#timer = setTimeout(() => {
+      this.#running = this.#run();
+    }, dueAt - now).unref();
+  }
+
+  async #run(): Promise<void> {
+    const start = performance.now();
+    const changes = this.#changes.map(({ change }) => change);
+    const hasFound = await this.#sweep(changes, this.#stopping.signal).catch((error: unknown) => {
+      this.#log.warn('cannot end outdated connections', { error });
+      return false;
+    });
+    const end = performance.now();
+    this.#running = undefined;
+    this.#dueAt = Number.POSITIVE_INFINITY;
+    this.#restsUntil = end + Math.max(SHORT_PAUSE_MS, hasFound ? 0 : REST_FACTOR * (end - start));
+    this.#changes = this.#changes.filter(({ at }) => start - at < WINDOW_MS);
+    const latest = this.#changes.at(-1);
+    // The pauses double while nothing is found.
+    if (latest) this.#schedule(hasFound ? 0 : end - latest.at);
+  }
+}

@@ -1,0 +1,18 @@
+/** `status.loadBalancerCidrs`, which saves every agent a watch of the LoadBalancerIPPools. */
+import type { Inputs } from '../../model/facts.ts';
+import { cidrsOf, formatCidr, outermost, parseEitherWay } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { rangesInForce } from '../../topology/services/load-balancer-pools.ts';
+
+/** `maxItems` of the field. */
+const MAX_CIDRS = 1024;
+
+/** The ranges in effect, none inside another; `undefined` if there are none. */
+export function loadBalancerCidrs(world: World<Inputs>): readonly string[] | undefined {
+  const cidrs = world
+    .all('LoadBalancerIPPool')
+    .flatMap((name) => rangesInForce(world, world.get('LoadBalancerIPPool', name)!))
+    .flatMap((text) => parseEitherWay(text) ?? [])
+    .flatMap(cidrsOf);
+  return cidrs.length > 0 ? outermost(cidrs).map(formatCidr).sort().slice(0, MAX_CIDRS) : undefined;
+}

@@ -1,0 +1,47 @@
+/**
+ * A pod's interface silently drops packets above its MTU. If other pods can send such packets, the router's port in the Subnet gets `gateway_mtu`,
+ * and the router answers them with an ICMP error (RFC 1191, RFC 8201).
+ */
+import { isPhysical } from '../../model/addressing/physical.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { acceptedSubnetsOf, type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { peersOf } from '../../topology/peerings/peerings.ts';
+
+/** ovn-northd writes four flows for each pair of a port with `gateway_mtu` and another port of its router, so the pairs of a Vpc are limited. */
+const MAX_PORT_PAIRS = 2500;
+
+/** The MTUs of a Vpc's overlay Subnets. Pods on physical networks have the smallest of these in their routes. */
+const overlayMtus: Derivation<Inputs, readonly number[], [vpc: string]> = {
+  name: 'overlayMtus',
+  compute: (world, vpc) =>
+    world
+      .derive(acceptedSubnetsOf, vpc)
+      .filter((name) => !isPhysical(world.get('Subnet', name)))
+      .map((name) => world.derive(subnetNetwork, name)!.mtu),
+};
+
+/** The largest MTU of the pods that reach a Vpc, and whether its router can check packets for all Subnets with a smaller MTU. */
+const senders: Derivation<Inputs, { readonly mtu: number; readonly isChecked: boolean }, [vpc: string]> = {
+  name: 'mtuOfSenders',
+  compute(world, vpc) {
+    const own = world.derive(overlayMtus, vpc);
+    const peers = world.derive(peersOf, vpc);
+    const mtu = Math.max(...own, ...peers.flatMap((peer) => world.derive(overlayMtus, peer.vpc)));
+    return { mtu, isChecked: own.filter((each) => each < mtu).length * (own.length + peers.length) <= MAX_PORT_PAIRS };
+  },
+};
+
+/** Whether the router checks the size of packets for an overlay Subnet. */
+export function checksPacketSize(world: World<Inputs>, { vpc = '', mtu }: SubnetNetwork): boolean {
+  const largest = world.derive(senders, vpc);
+  return mtu < largest.mtu && largest.isChecked;
+}
+
+/** The note on a Subnet that needs the check and does not get it; else empty. */
+export function uncheckedMtuNote(world: World<Inputs>, { spec: { vpc, mtu, physical } }: Inputs['Subnet']): string {
+  if (vpc === undefined || mtu === undefined || physical) return '';
+  const largest = world.derive(senders, vpc);
+  if (largest.isChecked || mtu >= largest.mtu) return '';
+  return `Packets of other pods above ${mtu} bytes are dropped without an ICMP error, because Vpc ${vpc} has too many Subnets with a smaller MTU than ${largest.mtu}. Give its Subnets the same mtu.`;
+}

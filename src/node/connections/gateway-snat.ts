@@ -1,0 +1,133 @@
+/** The SNAT rules of the Gateways that a node carries, in the order of their `NAT` rows: floating addresses, Egresses, Subnets. */
+import type { Connection } from '../../kernel/connections.ts';
+import { balancedServices, egressesOfGateway, ipsByGateway, subnetsOfGateway } from '../../model/indexes.ts';
+import { familyOf } from '../../net/address.ts';
+import { type Cidr, isInRanges } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { sourceAddress } from '../../topology/egress/carriers.ts';
+import { endpointsOfService } from '../../topology/services/services.ts';
+import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
+import { rangesOf, type SnatRules } from './stale-snat.ts';
+
+/** The rule of one Egress or Subnet. */
+interface Rule {
+  readonly kind: 'Egress' | 'Subnet';
+  readonly name: string;
+  /** One address of each family; none with `snat: Disabled`. */
+  readonly addresses: readonly string[];
+  /** Absent: all. */
+  readonly destinations?: readonly Cidr[] | undefined;
+  readonly exceptions?: readonly Cidr[];
+}
+
+/** What decides the source addresses at one Gateway. */
+export interface GatewaySnat {
+  readonly name: string;
+  readonly vpc: string;
+  /** Its own addresses, and those of its floating IPs and Services. */
+  readonly addresses: ReadonlySet<string>;
+  /** Floating addresses by the address of their pod. */
+  readonly floating: ReadonlyMap<string, string>;
+  readonly egresses: readonly Rule[];
+  readonly subnets: readonly (Rule & { readonly cidrs: readonly Cidr[] })[];
+}
+
+/** The Gateways on External Subnets that a node carries or is ready to; `undefined` until the Gateways are known. */
+export const gatewaySnat: Derivation<AgentInputs, readonly GatewaySnat[] | undefined, [node: string]> = {
+  name: 'gatewaySnat',
+  compute: (world, node) =>
+    world
+      .get('Gateways', local)
+      ?.places.filter(({ nodes, addresses }) => nodes.includes(node) && addresses.length > 0)
+      .map((gateway) => snatOf(world, gateway)),
+};
+
+function snatOf(world: World<AgentInputs>, gateway: GatewayPlace): GatewaySnat {
+  const ips = world.list(ipsByGateway, gateway.name).flatMap((key) => world.get('IP', key) ?? []);
+  const chosen = ({
+    snat,
+    snatAddresses,
+  }: Pick<AgentInputs['Egress']['spec'], 'snat' | 'snatAddresses'>): readonly string[] =>
+    snat === 'Disabled'
+      ? []
+      : (['ipv4', 'ipv6'] as const).flatMap((family) => sourceAddress(gateway, family, snatAddresses) ?? []);
+  return {
+    name: gateway.name,
+    vpc: gateway.vpc,
+    addresses: new Set([...gateway.addresses, ...ips.flatMap(({ held }) => [held.ipv4 ?? [], held.ipv6 ?? []].flat())]),
+    floating: new Map(
+      ips.flatMap(({ held, translatedTo = [] }) =>
+        translatedTo.map((pod) => [pod, held[familyOf(pod) ?? 'ipv4'] ?? pod] as const),
+      ),
+    ),
+    egresses: world.list(egressesOfGateway, gateway.name).map((name) => {
+      const { spec, shownAddresses } = world.get('Egress', name)!;
+      const destinations = spec.destinations && rangesOf(spec.destinations);
+      return { kind: 'Egress', name, addresses: spec.snatService ? shownAddresses : chosen(spec), destinations };
+    }),
+    subnets: world.list(subnetsOfGateway, gateway.name).map((name) => {
+      const { cidrs, egress } = world.get('Subnet', name)!.spec;
+      return {
+        kind: 'Subnet',
+        name,
+        cidrs: rangesOf(cidrs),
+        addresses: chosen(egress),
+        exceptions: rangesOf(egress.snatExceptions),
+      };
+    }),
+  };
+}
+
+/** `IP.status.egresses` by {@link addressKey}. */
+export type PodEgresses = ReadonlyMap<string, readonly string[]>;
+
+/** Two Vpcs can have the same address. */
+export const addressKey = (vpc: string, address: string): string => `${vpc} ${address}`;
+
+/**
+ * The rules of one Gateway.
+ * @param isInEffect whether OVN has the present spec of an object. After a mistake it keeps an earlier spec, which the agent does not know.
+ */
+export function gatewaySnatRules(
+  { vpc, floating, egresses, subnets }: GatewaySnat,
+  pods: PodEgresses,
+  isInEffect: (kind: Rule['kind'], name: string) => boolean = () => true,
+): SnatRules {
+  return (pod, peer) => {
+    if (floating.has(pod)) return floating.get(pod);
+    const rules = [
+      ...(pods.get(addressKey(vpc, pod)) ?? []).flatMap((name) => egresses.find((each) => each.name === name) ?? []),
+      ...subnets.filter(({ cidrs }) => isInRanges(cidrs, pod)),
+    ];
+    for (const { kind, name, addresses, destinations, exceptions = [] } of rules) {
+      if (!isInEffect(kind, name)) return undefined;
+      if (isInRanges(exceptions, peer) || (destinations && !isInRanges(destinations, peer))) continue;
+      return addresses.find((address) => familyOf(address) === familyOf(pod)) ?? pod;
+    }
+    return pod;
+  };
+}
+
+/** Whether a connection leaves with an address that its Gateway no longer has. This needs no memory of earlier rules. */
+export const hasLostAddress = (
+  { original, reply }: Connection,
+  { addresses }: GatewaySnat,
+  rules: SnatRules,
+): boolean =>
+  reply.destination !== original.source &&
+  !addresses.has(reply.destination) &&
+  (rules(original.source, original.destination) ?? reply.destination) !== reply.destination;
+
+/** Returns a test for the connections of LoadBalancer Services. Their source address does not depend on the egress rules of the endpoint. */
+export function loadBalancerTraffic(world: World<AgentInputs>): (connection: Connection) => boolean {
+  const sockets = new Set(
+    world
+      .list(balancedServices, '')
+      .flatMap((key) => world.derive(endpointsOfService, key))
+      .flatMap(({ address, ports }) =>
+        ports.map(({ protocol, port }) => `${protocol.toLowerCase()} ${address} ${port}`),
+      ),
+  );
+  return ({ protocol, original, reply }) =>
+    [original, reply].some(({ source, sourcePort }) => sockets.has(`${protocol} ${source} ${sourcePort}`));
+}

@@ -1,0 +1,77 @@
+// Which tracked connections an edit ends. test/e2e/extended/running-traffic.test.ts has the packets.
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { kernelSelector, parseConnections, switchSelector } from '../../../src/kernel/connections.ts';
+import {
+  addressKey,
+  type GatewaySnat,
+  gatewaySnatRules,
+  hasLostAddress,
+} from '../../../src/node/connections/gateway-snat.ts';
+import { isOutdated, rangesOf } from '../../../src/node/connections/stale-snat.ts';
+import { seed } from '../../support/fuzz/seed.ts';
+
+const line = (source: string, destination: string, seen: string, protocol = 'udp') =>
+  `${protocol},orig=(src=${source},dst=${destination},sport=700,dport=53),reply=(src=${destination},dst=${seen},sport=53,dport=700),zone=7`;
+const flow = (...fields: Parameters<typeof line>) => [...parseConnections(line(...fields))][0]!;
+const [pod, partner, first, second] = ['10.1.0.2', '203.0.113.1', '192.0.2.10', '192.0.2.11'] as const;
+const gateway: GatewaySnat = {
+  name: 'edge',
+  vpc: 'red',
+  addresses: new Set([first, second]),
+  floating: new Map(),
+  egresses: [{ kind: 'Egress', name: 'pay', addresses: [second], destinations: rangesOf(['203.0.113.0/24']) }],
+  subnets: [{ kind: 'Subnet', name: 'web', addresses: [first], cidrs: rangesOf(['10.1.0.0/24']) }],
+};
+const selectedIn = (vpc: string) => new Map([[addressKey(vpc, pod), ['pay']]]);
+const before = gatewaySnatRules(gateway, new Map());
+const after = gatewaySnatRules(gateway, selectedIn('red'));
+
+describe('tracked connections', () => {
+  it('are read alike from conntrack and from Open vSwitch', () => {
+    const kernel = `udp      17 29 src=${pod} dst=${partner} sport=700 dport=53 [UNREPLIED] src=${partner} dst=${first} sport=53 dport=700 mark=0 zone=7 use=1`;
+    assert.deepEqual(
+      [...parseConnections(`${kernel}\nconntrack v1.4.7: 1 flow entries have been shown.`)],
+      [flow(pod, partner, first)],
+    );
+  });
+
+  it('give plain selectors, also from a damaged listing', () => {
+    const text = line(pod, partner, first);
+    fc.assert(
+      fc.property(fc.nat(text.length), fc.nat(9), fc.string(), (at, removed, inserted) => {
+        for (const each of parseConnections(text.slice(0, at) + inserted + text.slice(at + removed)))
+          for (const word of [...switchSelector(each), ...kernelSelector(each)]) assert.match(word, /^[\w=,.:-]+$/);
+      }),
+      { seed },
+    );
+  });
+
+  it('are outdated only for the pod, destination and Vpc that an edit concerns', () => {
+    assert.ok(isOutdated(flow(pod, partner, first), after, [before]));
+    for (const other of [
+      flow(pod, partner, second),
+      flow(pod, '198.51.100.1', first),
+      flow('10.1.0.3', partner, first),
+    ])
+      assert.ok(!isOutdated(other, after, [before]));
+    assert.ok(!isOutdated(flow(pod, partner, first), gatewaySnatRules(gateway, selectedIn('blue')), [before]));
+  });
+
+  it('stay if the status of their pod names no Egress yet, as after an upgrade', () => {
+    assert.ok(!isOutdated(flow(pod, partner, second), before, [before]));
+  });
+
+  it('stay while OVN keeps an earlier spec', () => {
+    const held = gatewaySnatRules(gateway, selectedIn('red'), () => false);
+    const old = flow(pod, partner, '192.0.2.99');
+    assert.ok(hasLostAddress(old, gateway, after));
+    assert.ok(!hasLostAddress(old, gateway, held) && !isOutdated(old, held, [before]));
+  });
+
+  it('include a reply that counts as a flow from outside, but no real client outside', () => {
+    assert.ok(isOutdated(flow(partner, pod, partner), after, [before]));
+    const [client] = parseConnections(line(partner, pod, partner, 'tcp').replaceAll('=700', '=40000'));
+    assert.ok(!isOutdated(client!, after, [before]));
+  });
+});
