@@ -28,6 +28,8 @@ describe('tenants that Velero restores', function () {
     await velero.shell(
       'velero backup-location create default --default --provider subnetes.io/folder --bucket bucket --config root="$PWD"',
     );
+    // A restore fails unless Velero can read the name of its image from its own Deployment.
+    await velero.shell('kubectl -n velero create deployment velero --image=velero --replicas=0');
     // Velero starts its built-in plugins by the path with which it was called.
     await velero.start('server', [join(programs, 'velero'), 'server', `--plugin-dir=${velero.directory}/plugins`]);
     await velero.until(60, async () => assert.equal(await phaseOf('backupstoragelocations/default'), 'Available'));
@@ -94,7 +96,10 @@ describe('tenants that Velero restores', function () {
     await assertTenantsWork(cluster, velero);
     assert.equal((await cluster.pod('render-0', 'studio')).ipv4, retainedAddress);
     assert.equal((await keptIPs()).length, 2);
-    assert.equal((await cluster.runPod('kept', { namespace: 'store', node: 'n2' })).ipv4, keptAddress);
+    assert.equal(
+      (await cluster.runPod('kept', { namespace: 'store', node: 'n2', labels: { app: 'db' } })).ipv4,
+      keptAddress,
+    );
     const restoredBy = async (object: string) =>
       (await get(cluster, object, '-n', 'store')).metadata.labels['velero.io/restore-name'];
     for (const object of ['networkpolicies/db', 'networkattachments/storage', 'qospolicies/all-pods'])
