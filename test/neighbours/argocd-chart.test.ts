@@ -40,6 +40,8 @@ describe('the chart of Subnetes in Argo CD', function () {
     };
     const object = application(argo);
     object.metadata.name = 'subnetes';
+    // Self-healing would repeat the sync while Argo CD's cache is still catching up with the new CRDs.
+    object.spec.syncPolicy.automated.selfHeal = false;
     object.spec.destination.namespace = 'subnetes-system';
     Object.assign(object.spec.source, { path: 'chart', helm: { valuesObject } });
     const revision = await commit(argo);

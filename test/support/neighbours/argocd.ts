@@ -66,13 +66,14 @@ export async function commit(argo: Neighbour): Promise<string> {
 }
 
 /** Makes Argo CD read the repository now, waits until the Application is in sync with a commit, and returns its status. */
-export async function synced(cluster: Cluster, argo: Neighbour, name: string, revision: string, health?: string) {
+export async function synced(cluster: Cluster, argo: Neighbour, name: string, revision: string, health: string) {
   const target = [`applications/${name}`, '-n', 'argocd'];
   await cluster.kubectl('annotate', '--overwrite', ...target, 'argocd.argoproj.io/refresh=hard');
-  await argo.until(90, async () => {
+  // Argo CD reloads all OpenAPI schemas at each event of a CRD, so an installation of Subnetes takes minutes.
+  await argo.until(240, async () => {
     const { status } = await get(cluster, ...target);
     assert.deepEqual(
-      [status.sync.revision, status.sync.status, status.operationState?.phase, health && status.health.status],
+      [status.sync.revision, status.sync.status, status.operationState?.phase, status.health.status],
       [revision, 'Synced', 'Succeeded', health],
       JSON.stringify([status.conditions, status.operationState?.message, status.resources]),
     );
