@@ -13679,7 +13679,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.3.0
+          image: subnetes:0.4.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -13786,7 +13786,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.3.0
+          image: subnetes:0.4.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -13927,7 +13927,7 @@ spec:
           type: spc_t
       containers:
         - name: bgp
-          image: subnetes-bgp:0.3.0
+          image: subnetes-bgp:0.4.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - /usr/lib/subnetes/speaker.sh

@@ -197,7 +197,7 @@ spec:
         - operator: Exists
       containers:
         - name: uninstall
-          image: subnetes:0.3.0
+          image: subnetes:0.4.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -327,7 +327,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: uninstall
-          image: subnetes:0.3.0
+          image: subnetes:0.4.0
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
