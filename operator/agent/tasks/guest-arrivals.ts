@@ -8,11 +8,13 @@ import { packetOut } from '../../../src/kernel/openflow.ts';
 import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
 import type { AgentInputs, SandboxFacts } from '../../../src/node/facts.ts';
-import { isMigrationTarget } from '../../../src/node/pods/sandbox-ip.ts';
+import { ipBehindSandbox, isMigrationTarget } from '../../../src/node/pods/sandbox-ip.ts';
 import type { World } from '../../../src/store/store.ts';
 import { exchange } from '../host/bridge-socket.ts';
+import { runCommand } from '../host/command.ts';
 import { NetlinkMonitor } from '../host/netlink-monitor.ts';
 import { reachable } from '../host/pod-netns.ts';
+import { Retrigger } from '../host/retrigger.ts';
 import type { Core, Task } from '../task.ts';
 import { Workers } from '../workers.ts';
 
@@ -24,7 +26,9 @@ export function guestArrivals(core: Core): Task {
   if (!core.options.resumesConnections) return {};
   const monitors = new Workers((sandbox: SandboxFacts) => watchBridge(core, sandbox));
   core.followed.add('migration targets', migrationTargets, (sandboxes) => void monitors.want(sandboxes));
-  return { stop: () => monitors.want([]) };
+  const sources = new Workers((sandbox: SandboxFacts) => preventResets(core, sandbox));
+  core.followed.add('migration sources', migrationSources, (sandboxes) => void sources.want(sandboxes));
+  return { stop: () => Promise.all([monitors.want([]), sources.want([])]) };
 }
 
 const migrationTargets = (world: World<AgentInputs>): readonly SandboxFacts[] =>
@@ -32,6 +36,28 @@ const migrationTargets = (world: World<AgentInputs>): readonly SandboxFacts[] =>
     .all('Sandbox')
     .flatMap((key) => world.get('Sandbox', key) ?? [])
     .filter((sandbox) => sandbox.ifname === mainInterface && isMigrationTarget(world, sandbox));
+
+const migrationSources = (world: World<AgentInputs>): readonly SandboxFacts[] =>
+  world.all('Sandbox').flatMap((key) => {
+    const sandbox = world.get('Sandbox', key)!;
+    const ip = ipBehindSandbox(world, key);
+    return sandbox.ifname === mainInterface && ip?.movingTo !== undefined && ip.pod === sandbox.pod.name
+      ? [sandbox]
+      : [];
+  });
+
+/**
+ * Until KubeVirt reports the move, the old pod gets a copy of each packet, also of those that acknowledge data from the new pod. Its conntrack
+ * would call them invalid and skip the DNAT to the guest, and the pod's own kernel would then reset the connection.
+ */
+function preventResets({ log }: Core, { netns, port }: SandboxFacts): Retrigger {
+  const args = [`--net=${reachable(netns)}`, 'sysctl', '-e', '-q', '-w', 'net.netfilter.nf_conntrack_tcp_be_liberal=1'];
+  const setting = new Retrigger(async () => void (await runCommand('nsenter', args)), {
+    onError: (error) => log.warn('cannot prepare the old pod of a migrating machine; retrying', { port, error }),
+  });
+  setting.raise();
+  return setting;
+}
 
 function watchBridge({ database, log }: Core, { netns, hostInterface, mac, port }: SandboxFacts): NetlinkMonitor {
   const monitor = new NetlinkMonitor({

@@ -95,6 +95,9 @@ describe('KubeVirt and Multus', function () {
 
   /** Prints the longest pause of new connections on each path, and asserts that an open connection on each path survives. */
   async function underTraffic(machine: Machine, action: () => Promise<unknown>): Promise<void> {
+    // An emulated guest is slow for a while after the move. Its own clock does not count the downtime.
+    const untilStopped = 'until rm /tmp/stop; do sleep 2; done';
+    await inGuest(machine, `(${untilStopped} | probe new 127.0.0.1:22) </dev/null >/tmp/pause 2>/dev/null &`);
     const probes = (await pathsTo(machine)).flatMap(({ path, netns, address }) =>
       ['new', 'open'].map((mode) => {
         const command = ['netns', 'exec', netns, join(built, 'bin/probe'), mode, `${address}:${guestPorts.echo}`];
@@ -110,7 +113,8 @@ describe('KubeVirt and Multus', function () {
       for (const { child } of probes) child.stdin?.end();
     });
     const results = (await Promise.all(probes.map(({ result }) => result))).join('; ');
-    console.log(`        ${results}`);
+    const own = await inGuest(machine, 'touch /tmp/stop; until grep . /tmp/pause; do sleep 1; done');
+    console.log(`        inside the guest: ${own.trim()} s; ${results}`);
     assert.doesNotMatch(results, /BROKEN/);
   }
 
@@ -155,7 +159,9 @@ describe('KubeVirt and Multus', function () {
       it('gets its macAddress, cluster DNS, its host name and one default route', async () => {
         assert.equal((await interfacesOf(machine)).second.mac, machine.mac);
         const said = await inGuest(machine, 'cat /tmp/lease.eth0; ip route');
-        for (const expected of ['dns=10.96.0.10', 'search=office.svc.cluster.local', `hostname=${name}`])
+        // passt answers by itself, and sends no host name.
+        const hostname = name === 'passt' ? [] : [`hostname=${name}`];
+        for (const expected of ['dns=10.96.0.10', 'search=office.svc.cluster.local', ...hostname])
           assert.ok(said.includes(expected), said);
         assert.deepEqual(said.match(/(?<=^default .* dev )\w+/gm), ['eth0'], said);
       });
