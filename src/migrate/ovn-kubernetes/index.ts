@@ -21,7 +21,7 @@ export const ovnKubernetes: Plugin = {
   kinds: {
     AdminPolicyBasedExternalRoute: externalRoute,
     EgressIP: 'Create a Gateway with these addresses on an External Subnet, and an Egress that selects the pods.',
-    EgressService: 'Create a Gateway, and an Egress with its address in spec.snatAddresses.',
+    EgressService: 'Create a Gateway, and an Egress that names the Service in spec.snatService.',
     NetworkQoS: 'Write a QoSPolicy: its first matching rule applies.',
     RouteAdvertisements: noBgp,
     Uplink: 'Write a ProviderNetwork.',
