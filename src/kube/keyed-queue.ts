@@ -23,6 +23,8 @@ interface Entry {
   state: 'queued' | 'running' | 'again' | 'resting';
   backoff: Backoff | undefined;
   startedAt: number;
+  /** In the state `again`: the shortest delay that was asked for while the work ran. */
+  delayMs: number;
   timer: NodeJS.Timeout | undefined;
 }
 
@@ -49,12 +51,16 @@ export class KeyedQueue {
         state: 'resting',
         backoff: undefined,
         startedAt: this.#recent.get(key)?.startedAt ?? Number.NEGATIVE_INFINITY,
+        delayMs: 0,
         timer: undefined,
       };
       this.#entries.set(key, made);
       this.#schedule(key, made, Math.max(delayMs, this.#untilDue(made)));
     } else if (entry.state === 'running') {
       entry.state = 'again';
+      entry.delayMs = delayMs;
+    } else if (entry.state === 'again') {
+      entry.delayMs = Math.min(entry.delayMs, delayMs);
     } else if (entry.state === 'resting' && delayMs === 0 && !entry.backoff) {
       this.#schedule(key, entry, this.#untilDue(entry));
     }
@@ -131,7 +137,7 @@ export class KeyedQueue {
     // `state` was changed by add() while the work ran; the compiler can't see that.
     const again = (entry.state as Entry['state']) === 'again';
     if (failed) this.#schedule(key, entry, entry.backoff?.next() ?? 0);
-    else if (again) this.#schedule(key, entry, this.#untilDue(entry));
+    else if (again) this.#schedule(key, entry, Math.max(entry.delayMs, this.#untilDue(entry)));
     else this.#rest(key, entry);
     this.#fill();
   }

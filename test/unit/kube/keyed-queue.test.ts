@@ -24,6 +24,20 @@ describe('the queue of keys', () => {
     return { open, opened };
   }
 
+  it('keeps the delay that the work of a key asks for, unless the key is added without one', async () => {
+    let runs = 0;
+    const queue = queueOf({
+      work: async (key) => {
+        if (++runs < 5) queue.add(key, 3_600_000);
+      },
+    });
+    for (const expected of [1, 2]) {
+      queue.add('a');
+      await new Promise(setImmediate);
+      assert.equal(runs, expected);
+    }
+  });
+
   it('does the work of a key once more when it is added while it runs, and never twice at once', async () => {
     const first = gate();
     const done = gate();
