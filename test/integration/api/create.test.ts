@@ -998,7 +998,11 @@ const cases: Readonly<Record<KindName, readonly Case[]>> = {
     { title: 'no spec', spec: undefined, says: ['spec', 'Required value'] },
     { title: 'no vpc', spec: { external: { subnet: 'ext' } }, says: ['spec.vpc', 'Required'] },
     { title: 'no external', spec: { vpc: 'team-a' }, says: ['spec.external', 'Required'] },
-    { title: 'no external Subnet', spec: gateway({ external: {} }), says: ['spec.external.subnet', 'Required'] },
+    {
+      title: 'no external Subnet',
+      spec: gateway({ external: {} }),
+      says: ['spec.external', 'write exactly one of subnet'],
+    },
     {
       title: 'a dotted name',
       name: 'a.b',
