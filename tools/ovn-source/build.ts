@@ -18,8 +18,8 @@ const script = fileURLToPath(new URL('compile.sh', import.meta.url));
 /** Our own files that take part in the compilation. */
 export const ovnRecipe: readonly string[] = [
   script,
-  ...['northd-reused-index.patch', 'openvswitch-4.patch', 'recirculation-depth.patch'].map((name) =>
-    join(script, '..', name),
+  ...['northd-group-hash.patch', 'northd-reused-index.patch', 'openvswitch-4.patch', 'recirculation-depth.patch'].map(
+    (name) => join(script, '..', name),
   ),
 ];
 
