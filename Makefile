@@ -8,9 +8,9 @@ ESBUILD := node_modules/.bin/esbuild
 TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
-# The quick targets take a Kubernetes that others have compiled. All tests run the OVN that is published; only the demo takes Debian's packages.
+# The quick targets take a Kubernetes that others have compiled. The tests and the demo run the OVN that is published, with its patches.
 test test-unit test-e2e test-kernel test-lifecycle test-neighbours: export KUBERNETES ?= prebuilt
-setup test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench: export OVN_BUILD ?= source
+demo setup test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench: export OVN_BUILD ?= source
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
