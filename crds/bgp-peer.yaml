@@ -57,7 +57,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: BGP sessions between nodes and routers, in which the nodes announce addresses of the cluster and learn routes for their Vpcs.
+          description: Configures BGP sessions between nodes and your routers. The nodes announce addresses of the cluster, and can learn routes for the pods' outgoing traffic.
           properties:
             apiVersion:
               type: string
@@ -73,7 +73,7 @@ spec:
               properties:
                 nodeSelector:
                   type: object
-                  description: The nodes, by their labels. The default is all.
+                  description: Selects the nodes that open BGP sessions. The default is all nodes.
                   properties:
                     matchLabels:
                       type: object
@@ -133,13 +133,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 localASN:
                   type: integer
-                  description: The AS number of the nodes, unless a NodeNetwork has its own.
+                  description: The AS number of the nodes. A node's NodeNetwork can override it with spec.bgp.localASN.
                   format: int64
                   minimum: 1
                   maximum: 4294967294
                   x-kubernetes-validations:
                     - rule: self != 23456
-                      message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
+                      message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                 routers:
                   type: array
                   description: The routers with which each of the nodes has a session.
@@ -151,7 +151,7 @@ spec:
                     properties:
                       address:
                         type: string
-                        description: The router's address; the session carries routes of this family.
+                        description: The router's address. The session carries only routes of the same address family, IPv4 or IPv6.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isIP(self)
@@ -163,14 +163,14 @@ spec:
                             message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
                       interface:
                         type: string
-                        description: The node's NIC at whose other end the router is (BGP unnumbered); the session carries both families.
+                        description: The node's NIC that is connected directly to the router (BGP unnumbered). The session carries both IPv4 and IPv6 routes.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       defaultGateway:
                         type: string
-                        description: The next hop of each node's own default route in this family.
+                        description: Makes each node open a session with its own default gateway of this address family.
                         enum:
                           - IPv4
                           - IPv6
@@ -182,10 +182,10 @@ spec:
                         maximum: 4294967294
                         x-kubernetes-validations:
                           - rule: self != 23456
-                            message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
+                            message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                       maxHops:
                         type: integer
-                        description: How many hops away the router may be. If omitted, it is a neighbour.
+                        description: How many hops away the router may be (multihop BGP). If omitted, the router must be directly connected.
                         minimum: 2
                         maximum: 255
                     x-kubernetes-validations:
@@ -206,7 +206,7 @@ spec:
                       message: "names a router twice: remove one of the entries"
                 passwordKey:
                   type: string
-                  description: The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
+                  description: The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[-._A-Za-z0-9]+$')
@@ -226,7 +226,7 @@ spec:
                   maximum: 3600
                 announce:
                   type: array
-                  description: The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
+                  description: The prefixes that the nodes announce. If several entries cover a prefix, the first entry sets its BGP attributes, such as communities.
                   maxItems: 32
                   items:
                     type: object
@@ -234,7 +234,7 @@ spec:
                     properties:
                       loadBalancerIPPool:
                         type: string
-                        description: The addresses that Services have from this pool.
+                        description: Announces the addresses that Services have been assigned from this LoadBalancerIPPool.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -242,7 +242,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       subnet:
                         type: string
-                        description: The ranges of this Subnet.
+                        description: Announces the address ranges of this Subnet.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -250,7 +250,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       cidr:
                         type: string
-                        description: The addresses in this network that another controller gave to Services of type LoadBalancer.
+                        description: Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -265,7 +265,7 @@ spec:
                         description: Each node also announces the addresses of its own pods in the Subnet.
                       communities:
                         type: array
-                        description: The communities of these routes.
+                        description: The BGP communities that the nodes attach to the routes of this entry.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -278,13 +278,13 @@ spec:
                         x-kubernetes-list-type: set
                       localPreference:
                         type: integer
-                        description: The local preference of these routes, which only iBGP routers get.
+                        description: The BGP local preference of this entry's routes. It is sent only to iBGP routers.
                         format: int64
                         minimum: 0
                         maximum: 4294967295
                       prepend:
                         type: integer
-                        description: How many more times the node's AS number stands in the path that eBGP routers get.
+                        description: How many extra times a node prepends its AS number to the AS path, which makes eBGP routers prefer other routes.
                         minimum: 1
                         maximum: 8
                     x-kubernetes-validations:
@@ -304,7 +304,7 @@ spec:
                   maximum: 10000000
                 learnExactly:
                   type: array
-                  description: The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+                  description: The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
                   maxItems: 32
                   items:
                     type: string
@@ -321,7 +321,7 @@ spec:
                   x-kubernetes-list-type: set
                 learn:
                   type: array
-                  description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
+                  description: The nodes accept BGP routes to destinations inside these networks, and use them for the pods' outgoing traffic. By default, the nodes accept no routes.
                   maxItems: 32
                   items:
                     type: string
@@ -345,7 +345,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -366,7 +366,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -399,7 +399,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -410,11 +410,11 @@ spec:
                   minimum: 0
                 sessions:
                   type: string
-                  description: How many sessions are established, of how many, for example 5/6.
+                  description: The number of established sessions and the total number of sessions, for example 5/6.
                   maxLength: 31
                 announced:
                   type: integer
-                  description: How many different prefixes the established sessions carry.
+                  description: How many different prefixes the nodes announce over established sessions.
                   minimum: 0
                 learnt:
                   type: integer
@@ -422,7 +422,7 @@ spec:
                   minimum: 0
                 prefixes:
                   type: array
-                  description: The first of the prefixes that the nodes are to announce.
+                  description: The prefixes that the nodes should announce. A long list is truncated.
                   maxItems: 16
                   items:
                     type: string
@@ -431,7 +431,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 failing:
                   type: array
-                  description: The first of the sessions that have a problem.
+                  description: The BGP sessions that have a problem. A long list is truncated.
                   maxItems: 16
                   items:
                     type: object
@@ -439,26 +439,26 @@ spec:
                     properties:
                       node:
                         type: string
-                        description: The node.
+                        description: The node whose session has the problem.
                         maxLength: 253
                       router:
                         type: string
-                        description: The router, as the spec names it.
+                        description: The router of the session, as it is written in spec.routers.
                         maxLength: 64
                       reason:
                         type: string
-                        description: The reason; absent while the node has not reported.
+                        description: Why the session does not work. The field is absent until the node has reported.
                         maxLength: 63
                       lastResort:
                         type: boolean
-                        description: Whether the node has lost its agent, and has a speaker that then makes its routes a last resort.
+                        description: True if the node's Subnetes agent is down, and the node's BGP speaker therefore lowers the preference of its routes so that routers choose other nodes.
                     required:
                       - node
                       - router
                   x-kubernetes-list-type: atomic
                 announcements:
                   type: array
-                  description: The pools and Subnets of spec.announce that are in effect, which agents read.
+                  description: The LoadBalancerIPPools and Subnets from spec.announce that the controller has accepted. The Subnetes agents on the nodes read this list to learn what to announce.
                   maxItems: 32
                   items:
                     type: object
@@ -466,15 +466,15 @@ spec:
                     properties:
                       loadBalancerIPPool:
                         type: string
-                        description: The pool.
+                        description: The name of the announced LoadBalancerIPPool.
                         maxLength: 63
                       subnet:
                         type: string
-                        description: The Subnet.
+                        description: The name of the announced Subnet.
                         maxLength: 63
                       ranges:
                         type: array
-                        description: Its networks and ranges.
+                        description: The address ranges of the announced pool or Subnet.
                         maxItems: 80
                         items:
                           type: string
@@ -483,18 +483,18 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: "Nodes: the selected nodes announce it; Gateways: only a node on which a routed Gateway is active does."
+                        description: Which nodes announce these ranges. With Nodes, all nodes that the BGPPeer selects do. With Gateways, only the active node of a routed Gateway does.
                         enum:
                           - Nodes
                           - Gateways
                       vni:
                         type: integer
-                        description: The VNI of a Subnet that is stretched by EVPN.
+                        description: The VXLAN network identifier of the Subnet, if EVPN extends the Subnet into your data centre's network.
                         minimum: 1
                         maximum: 16777215
                       gateways:
                         type: array
-                        description: The routed Gateways that carry a Subnet of pods.
+                        description: The routed Gateways through which the pods of the announced Subnet reach the outside.
                         maxItems: 8
                         items:
                           type: string
@@ -503,7 +503,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       nextHops:
                         type: array
-                        description: The addresses of the Gateways that routers are to send to; absent means the node itself.
+                        description: The addresses of Gateways that the nodes announce as the BGP next hop. If absent, the announcing node is the next hop.
                         maxItems: 8
                         items:
                           type: string

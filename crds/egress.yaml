@@ -55,7 +55,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets.
+          description: Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets.
           properties:
             apiVersion:
               type: string
@@ -215,7 +215,7 @@ spec:
                   x-kubernetes-list-type: set
                 gateways:
                   type: array
-                  description: The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
+                  description: The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
                   minItems: 1
                   maxItems: 4
                   items:
@@ -229,14 +229,14 @@ spec:
                   x-kubernetes-list-type: set
                 snat:
                   type: string
-                  description: Whether packets leave with an address of the Gateway; with Disabled they keep the pod's own address, to which hosts outside can then connect.
+                  description: Whether the Gateway replaces the pods' source address with its own address. With Disabled, packets keep the pod's address, and external hosts can connect to that address.
                   default: Enabled
                   enum:
                     - Enabled
                     - Disabled
                 snatService:
                   type: object
-                  description: A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+                  description: A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
                   properties:
                     namespace:
                       type: string
@@ -297,7 +297,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -318,7 +318,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -351,14 +351,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 vpc:
                   type: string
-                  description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
+                  description: The Vpc of the Egress's Gateways and pods. The field is absent until a Gateway has carried the Egress's traffic for the first time.
                   maxLength: 63
                 gateways:
                   type: array
@@ -370,7 +370,7 @@ spec:
                   x-kubernetes-list-type: set
                 addresses:
                   type: array
-                  description: The source addresses.
+                  description: The source addresses that external hosts see for the selected pods.
                   maxItems: 8
                   items:
                     type: string
@@ -386,7 +386,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods that leave by another path, for example because another Egress has a smaller priority.
+                      description: The number of selected pods for which another setting overrides this Egress, such as an Egress with a smaller priority.
                       minimum: 0
               default:
                 conditions:

@@ -47,7 +47,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Reports to collectors which flows the nodes forward between pods, and to and from them, or what policies decide about them.
+          description: Exports flow records to IPFIX, sFlow or NetFlow collectors. The records describe either the pods' traffic, or the connections that policies allow and drop.
           properties:
             apiVersion:
               type: string
@@ -79,7 +79,7 @@ spec:
                     properties:
                       address:
                         type: string
-                        description: Its address, which the nodes reach.
+                        description: The collector's IP address, which the nodes must be able to reach.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isIP(self)
@@ -91,7 +91,7 @@ spec:
                             message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                       port:
                         type: integer
-                        description: Its UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
+                        description: The collector's UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
                         minimum: 1
                         maximum: 65535
                     required:
@@ -100,7 +100,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeSelector:
                   type: object
-                  description: The nodes that export, by their labels. The default is all.
+                  description: Selects the nodes that export flow records. The default is all nodes.
                   properties:
                     matchLabels:
                       type: object
@@ -166,7 +166,7 @@ spec:
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
+                  description: Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -180,7 +180,7 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: "The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive."
+                  description: "The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
@@ -206,7 +206,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -227,7 +227,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -260,7 +260,7 @@ spec:
                   minimum: -1
                 nodes:
                   type: integer
-                  description: How many nodes export.
+                  description: How many nodes export flow records.
                   minimum: 0
               default:
                 conditions:

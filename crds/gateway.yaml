@@ -56,7 +56,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby.
+          description: A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys.
           properties:
             apiVersion:
               type: string
@@ -82,13 +82,13 @@ spec:
                       message: "can't be changed: create another Gateway in the other Vpc"
                 priority:
                   type: integer
-                  description: "The order among the Gateways that a Subnet names: the smaller number wins, equal ones share the flows."
+                  description: If a Subnet names several Gateways, its traffic uses the ready Gateway with the smallest priority. Gateways with the same priority share the traffic.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 external:
                   type: object
-                  description: The External Subnet, and the addresses of the Gateway in it.
+                  description: "How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address."
                   properties:
                     subnet:
                       type: string
@@ -102,7 +102,7 @@ spec:
                           message: "can't be changed: create another Gateway on the other Subnet"
                     addresses:
                       type: array
-                      description: The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
+                      description: The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -141,14 +141,14 @@ spec:
                       x-kubernetes-list-type: set
                     bfd:
                       type: string
-                      description: Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway.
+                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address.
                       default: Disabled
                       enum:
                         - Enabled
                         - Disabled
                     nodeAddress:
                       type: boolean
-                      description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                      description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
                   x-kubernetes-validations:
                     - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                       message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
@@ -167,13 +167,13 @@ spec:
                     - Distributed
                 placement:
                   type: object
-                  description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+                  description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
                   default:
                     replicas: 2
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels. The default is all.
+                      description: Selects the candidate nodes by their labels. The default is all nodes.
                       properties:
                         matchLabels:
                           type: object
@@ -233,13 +233,13 @@ spec:
                           x-kubernetes-list-type: atomic
                     replicas:
                       type: integer
-                      description: The number of nodes that can carry the traffic, the active one included.
+                      description: The number of nodes that run the Gateway. One of them is active, and the others are standbys.
                       default: 2
                       minimum: 1
                       maximum: 5
                     preferredNodes:
                       type: array
-                      description: The preferred nodes, the most preferred first.
+                      description: The nodes to use if possible, in order of preference.
                       maxItems: 5
                       items:
                         type: string
@@ -255,7 +255,7 @@ spec:
                           message: "holds a node twice: write each once"
                     failback:
                       type: string
-                      description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
+                      description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
                       enum:
                         - Always
                         - Never
@@ -265,11 +265,11 @@ spec:
                   properties:
                     ingress:
                       type: object
-                      description: The limit for what comes from outside.
+                      description: The rate limit for incoming traffic from external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -277,7 +277,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -287,11 +287,11 @@ spec:
                         - rate
                     egress:
                       type: object
-                      description: The limit for what leaves.
+                      description: The rate limit for outgoing traffic to external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -299,7 +299,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -313,10 +313,10 @@ spec:
               x-kubernetes-validations:
                 - rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'"
                   fieldPath: .qos
-                  message: "can't be used with floatingAddresses: Distributed, because each node would allow the whole rate: remove one of the two"
+                  message: "can't be used with floatingAddresses: Distributed, because each node would apply the limit separately: remove one of the two"
                 - rule: "!has(self.qos) || self.external.bfd != 'Enabled'"
                   fieldPath: .qos
-                  message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two"
+                  message: "can't be used with external.bfd, because the rate limit could drop BFD packets: remove one of the two"
                 - rule: "!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)"
                   fieldPath: .qos
                   message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
@@ -326,7 +326,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -347,7 +347,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -380,14 +380,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: Its addresses, the router's first; with external.nodeAddress, the InternalIPs of the active node.
+                  description: The Gateway's external addresses, beginning with the default addresses for SNAT. With external.nodeAddress, these are the InternalIPs of the active node.
                   maxItems: 8
                   items:
                     type: string
@@ -400,7 +400,7 @@ spec:
                   maxLength: 253
                 link:
                   type: integer
-                  description: The permanent number of the link to the router of its Vpc, from which the addresses of that link follow.
+                  description: An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
                   minimum: 0
                   maximum: 4095
                 standby:
@@ -409,11 +409,11 @@ spec:
                   minimum: 0
                 subnets:
                   type: integer
-                  description: How many Subnets leave through it.
+                  description: How many Subnets send their outgoing traffic through this Gateway.
                   minimum: 0
                 nodes:
                   type: array
-                  description: The nodes on which it is placed, and those that are selected but cannot carry it.
+                  description: The Gateway's active and standby nodes, and the selected nodes that are unable to run the Gateway.
                   maxItems: 16
                   items:
                     type: object
@@ -421,11 +421,11 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The node.
+                        description: The name of the node.
                         maxLength: 253
                       state:
                         type: string
-                        description: "Active: carries the traffic; Standby: ready to take over; Down: cannot carry it."
+                        description: An Active node carries the Gateway's traffic, a Standby node is ready to take over, and a Down node is unable to carry the traffic.
                         enum:
                           - Active
                           - Standby

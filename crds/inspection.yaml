@@ -45,7 +45,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows."
+          description: An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it.
           properties:
             apiVersion:
               type: string
@@ -61,11 +61,11 @@ spec:
               properties:
                 packet:
                   type: object
-                  description: The first packet of a connection, whose sender or receiver is a pod of this namespace; in namespace subnetes-system any pod.
+                  description: The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
                   properties:
                     pod:
                       type: string
-                      description: The pod that sends it.
+                      description: The pod that sends the packet.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -73,7 +73,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     namespace:
                       type: string
-                      description: The namespace of that pod; absent means this one.
+                      description: The namespace of the sending pod. The default is the Inspection's namespace.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -81,7 +81,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     from:
                       type: string
-                      description: The sender's address, for one that is named by no pod.
+                      description: The packet's source address, if you do not name a sending pod.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -93,7 +93,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     to:
                       type: string
-                      description: "The address that it is sent to: of a pod, a Service, a node or a host outside."
+                      description: The packet's destination address, which can belong to a pod, a Service, a node or an external host.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -105,7 +105,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     protocol:
                       type: string
-                      description: The protocol.
+                      description: The packet's protocol.
                       default: TCP
                       enum:
                         - TCP
@@ -126,19 +126,19 @@ spec:
                       message: "TCP, UDP and SCTP need a port, and ICMP has none: write port: 80, or protocol: ICMP"
                 flows:
                   type: object
-                  description: "The connections that are shown: those of this namespace's pods; in namespace subnetes-system any."
+                  description: Requests a log of the connections of the pods in the Inspection's namespace. An Inspection in subnetes-system can show the connections of all pods.
                   properties:
                     follow:
                       type: boolean
-                      description: Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+                      description: Whether the controller keeps reporting new connections. To keep the reports coming, the client must update the annotation subnetes.io/renewed every minute.
                     sinceSeconds:
                       type: integer
-                      description: How far back in the history the answer begins, in seconds.
+                      description: Also shows past connections, up to this many seconds old.
                       minimum: 1
                       maximum: 3600
                     namespace:
                       type: string
-                      description: The namespace of a pod at one end.
+                      description: Shows only connections to or from pods in this namespace.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -146,7 +146,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     pod:
                       type: string
-                      description: The name of that pod.
+                      description: Shows only connections to or from the pod with this name.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -154,11 +154,11 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     selector:
                       type: string
-                      description: The labels of that pod, as kubectl -l takes them.
+                      description: Shows only connections to or from pods that match this label selector, written as for kubectl -l.
                       maxLength: 1024
                     vpc:
                       type: string
-                      description: The Vpc of that pod.
+                      description: Shows only connections to or from pods in this Vpc.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -166,12 +166,12 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     port:
                       type: integer
-                      description: The port of the receiver or of its Service.
+                      description: Shows only connections to this port of a pod or Service.
                       minimum: 1
                       maximum: 65535
                     verdict:
                       type: string
-                      description: What happened to the connection.
+                      description: Shows only the connections that policies allowed, or only those that they dropped.
                       enum:
                         - Allowed
                         - Dropped
@@ -180,15 +180,15 @@ spec:
                       message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object
-                  description: "The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any."
+                  description: The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
                   properties:
                     kind:
                       type: string
-                      description: Its kind, for example Service.
+                      description: The object's kind, for example Service.
                       maxLength: 63
                     namespace:
                       type: string
-                      description: Its namespace; absent means this one.
+                      description: The object's namespace. The default is the Inspection's namespace.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -196,7 +196,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     name:
                       type: string
-                      description: Its name.
+                      description: The object's name.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -216,7 +216,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -237,7 +237,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -270,11 +270,11 @@ spec:
                   minimum: -1
                 answer:
                   type: string
-                  description: The answer in one sentence.
+                  description: A summary of the result, in one sentence.
                   maxLength: 1024
                 verdict:
                   type: string
-                  description: "What becomes of the packet: Left means that it leaves the cluster's network."
+                  description: What happens to the traced packet. Left means that the packet leaves the cluster's network.
                   enum:
                     - Delivered
                     - Left
@@ -282,7 +282,7 @@ spec:
                     - Rejected
                 decidedBy:
                   type: array
-                  description: The first 16 of the objects that decided; one that this namespace may not know has no name.
+                  description: The objects, such as policies, that allowed or dropped the traced packet, at most 16. An object appears without its name if users of the Inspection's namespace may not see it.
                   maxItems: 16
                   items:
                     type: object
@@ -290,22 +290,22 @@ spec:
                     properties:
                       kind:
                         type: string
-                        description: Its kind.
+                        description: The object's kind.
                         maxLength: 63
                       namespace:
                         type: string
-                        description: Its namespace.
+                        description: The object's namespace.
                         maxLength: 63
                       name:
                         type: string
-                        description: Its name.
+                        description: The object's name.
                         maxLength: 253
                     required:
                       - kind
                   x-kubernetes-list-type: atomic
                 hops:
                   type: array
-                  description: The path of the packet, the first 64 steps.
+                  description: The steps of the traced packet's path, at most 64.
                   maxItems: 64
                   items:
                     type: object
@@ -313,19 +313,19 @@ spec:
                     properties:
                       at:
                         type: string
-                        description: Where it is, for example Subnet web.
+                        description: Where the packet is at this step, for example Subnet web.
                         maxLength: 512
                       kind:
                         type: string
-                        description: "Kind of the object where it is: Subnet, Vpc or Gateway; absent if the namespace may not know the object."
+                        description: "The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace may not see the object."
                         maxLength: 63
                       name:
                         type: string
-                        description: Name of that object.
+                        description: The name of the object that the packet passes at this step.
                         maxLength: 253
                       does:
                         type: string
-                        description: What happens to it there.
+                        description: What happens to the packet at this step.
                         maxLength: 1024
                     required:
                       - at
@@ -333,20 +333,20 @@ spec:
                   x-kubernetes-list-type: atomic
                 flows:
                   type: object
-                  description: The newest connections; a reader watches the object to get every batch.
+                  description: The latest batch of observed connections. Each batch replaces the previous one, so a client must watch the Inspection to get them all.
                   properties:
                     since:
                       type: string
-                      description: The time from which on connections are shown; absent until the nodes are ready.
+                      description: When the log of connections began. The field is absent until the nodes are ready to report.
                       maxLength: 32
                     interruptions:
                       type: integer
-                      description: How often connections may have gone unseen since that time, because a controller, an agent or Open vSwitch restarted.
+                      description: How many gaps the log of connections may have, because the controller, an agent or Open vSwitch restarted.
                       format: int64
                       minimum: 0
                     silent:
                       type: array
-                      description: The first 64 of the nodes that did not report at that time.
+                      description: The nodes that were not reporting connections when the log began, at most 64.
                       maxItems: 64
                       items:
                         type: string
@@ -355,18 +355,18 @@ spec:
                       x-kubernetes-list-type: atomic
                     total:
                       type: integer
-                      description: The number of connections so far, including the packets that were left out.
+                      description: The number of connections so far, including those that rate limits kept out of the log.
                       minimum: 0
                     batch:
                       type: string
-                      description: The connections since the batch before, as JSON in gzip and base64.
+                      description: The connections that were observed since the previous report, as JSON that is compressed with gzip and encoded in Base64.
                       maxLength: 500000
                     complete:
                       type: boolean
-                      description: Whether this is the last batch.
+                      description: True if the controller will report no further connections in this Inspection.
                 rows:
                   type: array
-                  description: The object's rows, the first 500.
+                  description: The object's rows in OVN's northbound database, at most 500.
                   maxItems: 500
                   items:
                     type: object
@@ -374,7 +374,7 @@ spec:
                     properties:
                       table:
                         type: string
-                        description: The table.
+                        description: The database table that contains the row.
                         maxLength: 63
                       uuid:
                         type: string
@@ -382,7 +382,7 @@ spec:
                         maxLength: 36
                       columns:
                         type: object
-                        description: Its columns as ovn-nbctl prints them, without empty ones; a long value is cut.
+                        description: The row's non-empty columns, as ovn-nbctl prints them. Long values are truncated.
                         maxProperties: 32
                         additionalProperties:
                           type: string

@@ -85,7 +85,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc."
+          description: The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod.
           properties:
             apiVersion:
               type: string
@@ -121,7 +121,7 @@ spec:
                       message: "can't be changed: create another IP for the other interface"
                 floating:
                   type: boolean
-                  description: "Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions."
+                  description: Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
                 virtual:
                   type: object
                   description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
@@ -211,7 +211,7 @@ spec:
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more"
                 mac:
                   type: string
-                  description: The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
+                  description: The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -225,7 +225,7 @@ spec:
                   properties:
                     kind:
                       type: string
-                      description: The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
+                      description: The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -266,7 +266,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                 attachment:
                   type: object
-                  description: How the pod gets this interface; only the controller writes it.
+                  description: The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
                   properties:
                     name:
                       type: string
@@ -274,7 +274,7 @@ spec:
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: "On the IP of eth0: the additional interfaces that the pod gets together with it."
+                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
                       maxItems: 8
                       items:
                         type: string
@@ -326,11 +326,11 @@ spec:
                           message: "has a destination twice: write each destination once"
                     device:
                       type: object
-                      description: What the interface is instead of a virtual Ethernet pair.
+                      description: The device that backs the pod's interface, if it is not the usual veth pair.
                       properties:
                         resource:
                           type: string
-                          description: A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -354,15 +354,15 @@ spec:
                           message: "must say one thing: write either resource or vhostUser"
                 qos:
                   type: object
-                  description: Rates for the traffic of a floating address with the outside. The default is no limit.
+                  description: Rate limits for the external traffic of a floating IP. The default is no limit.
                   properties:
                     ingress:
                       type: object
-                      description: The limit for what comes from outside.
+                      description: The rate limit for incoming traffic from external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -370,7 +370,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -380,11 +380,11 @@ spec:
                         - rate
                     egress:
                       type: object
-                      description: The limit for what leaves.
+                      description: The rate limit for outgoing traffic to external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -392,7 +392,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -417,7 +417,7 @@ spec:
                   message: "can't be changed: only the controller writes it, when it creates the IP of a pod"
                 - rule: "!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))"
                   fieldPath: .virtual
-                  message: "moves between the pods of its podSelector and has their MAC addresses: remove target, floating and mac"
+                  message: "makes a virtual IP, which has no fixed pod and no MAC address of its own: remove target, floating and mac"
                 - rule: has(self.virtual) == has(oldSelf.virtual)
                   fieldPath: .virtual
                   message: "can't be added or removed: delete this IP, and create another one with the same addresses"
@@ -442,7 +442,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -463,7 +463,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -496,7 +496,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -531,15 +531,15 @@ spec:
                   maxLength: 253
                 migration:
                   type: object
-                  description: Where the running virtual machine is moving to; absent while it does not move.
+                  description: The destination of the virtual machine's live migration. The field is absent while no migration runs.
                   properties:
                     node:
                       type: string
-                      description: The node.
+                      description: The node to which the virtual machine is migrating.
                       maxLength: 253
                     pod:
                       type: string
-                      description: The pod that takes the machine over.
+                      description: The pod that will run the virtual machine after the migration.
                       maxLength: 253
                   required:
                     - node
@@ -550,15 +550,15 @@ spec:
                   maxLength: 317
                 gateway:
                   type: string
-                  description: The Gateway that answers for this address, if it is a floating one or Services use it, or through which a pod with a floating address answers.
+                  description: For a floating IP or a LoadBalancer address, the Gateway that receives the address's traffic. In the IP object of a pod that has a floating IP, the Gateway through which the pod's replies leave.
                   maxLength: 63
                 vpc:
                   type: string
-                  description: The Vpc into which this floating address leads.
+                  description: For a floating IP, the Vpc of the target pod.
                   maxLength: 63
                 holders:
                   type: array
-                  description: Who announced each address of a virtual IP last; an address that no selected pod holds is absent.
+                  description: For a virtual IP, the pod that most recently claimed each address by ARP or neighbour discovery. An address that no selected pod holds is not listed.
                   maxItems: 2
                   items:
                     type: object
@@ -566,15 +566,15 @@ spec:
                     properties:
                       address:
                         type: string
-                        description: The address.
+                        description: One address of the virtual IP.
                         maxLength: 39
                       pod:
                         type: string
-                        description: The pod, or the one that runs the virtual machine.
+                        description: The pod that holds the address, or the pod of the virtual machine that holds it.
                         maxLength: 253
                       node:
                         type: string
-                        description: Its node.
+                        description: The node of the pod that holds the address.
                         maxLength: 253
                     required:
                       - address
@@ -583,11 +583,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 translatedOn:
                   type: string
-                  description: The pod's node, if it translates this floating address in place of the Gateway's active node.
+                  description: The node of the target pod, if that node performs the NAT for this floating IP instead of the Gateway's active node.
                   maxLength: 253
                 egresses:
                   type: array
-                  description: The Egresses that apply to this address, in the order in which they apply; at most the first 64.
+                  description: The Egress objects that apply to outgoing traffic from this address, in order of precedence. At most 64 are listed.
                   maxItems: 64
                   items:
                     type: string
@@ -605,7 +605,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 attachment:
                   type: object
-                  description: How the pod gets this interface; only the controller writes it.
+                  description: The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
                   properties:
                     name:
                       type: string
@@ -613,7 +613,7 @@ spec:
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: "On the IP of eth0: the additional interfaces that the pod gets together with it."
+                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
                       maxItems: 8
                       items:
                         type: string
@@ -665,11 +665,11 @@ spec:
                           message: "has a destination twice: write each destination once"
                     device:
                       type: object
-                      description: What the interface is instead of a virtual Ethernet pair.
+                      description: The device that backs the pod's interface, if it is not the usual veth pair.
                       properties:
                         resource:
                           type: string
-                          description: A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')

@@ -63,7 +63,7 @@ spec:
               properties:
                 subnet:
                   type: string
-                  description: The External Subnet that the addresses come from; a Gateway of the Service's Vpc on this Subnet serves them.
+                  description: The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -89,7 +89,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 ranges:
                   type: array
-                  description: Single addresses, or the first and last of a range.
+                  description: The pool's addresses, each written as a single address or as a range FIRST-LAST.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -111,7 +111,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceSelector:
                   type: object
-                  description: The Services that may have an address from here, by their labels. The default is all.
+                  description: Selects the Services that may get an address from this pool. The default is all Services.
                   properties:
                     matchLabels:
                       type: object
@@ -171,7 +171,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 namespaceSelector:
                   type: object
-                  description: The namespaces whose Services may have an address from here, by their labels. The default is all.
+                  description: Selects the namespaces whose Services may get an address from this pool. The default is all namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -234,7 +234,7 @@ spec:
                   description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: What one namespace may take from cidrs and ranges. The default is no limit.
+                  description: Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer
@@ -260,7 +260,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -281,7 +281,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -318,17 +318,17 @@ spec:
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -341,17 +341,17 @@ spec:
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -360,7 +360,7 @@ spec:
                       maxLength: 39
                 ranges:
                   type: array
-                  description: The networks and ranges from which Services get addresses; they stay while an edit of the spec is refused.
+                  description: The ranges from which Services currently get addresses. If the controller rejects an edit of the spec, the previous ranges stay in effect.
                   maxItems: 80
                   items:
                     type: string

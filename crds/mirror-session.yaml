@@ -70,7 +70,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: The pods of this namespace, by their labels; {} selects all.
+                  description: Selects the pods of this namespace whose traffic is copied. {} selects all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -130,7 +130,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 direction:
                   type: string
-                  description: "The direction of the copied packets, seen from the pods: Ingress is what they receive."
+                  description: Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send.
                   default: Both
                   enum:
                     - Ingress
@@ -138,15 +138,15 @@ spec:
                     - Both
                 sink:
                   type: object
-                  description: "Where the copies go: exactly one of its fields."
+                  description: The destination of the copied packets. Set exactly one of its fields.
                   properties:
                     nodeInterface:
                       type: object
-                      description: An interface on the pods' nodes, which tcpdump shows; needs spec.mirroring.nodeInterfaces of the NetworkConfig.
+                      description: Sends the copies to an interface on each pod's node, where you can capture them with tcpdump. The NetworkConfig must permit this in spec.mirroring.nodeInterfaces.
                       properties:
                         name:
                           type: string
-                          description: The interface's name, which no other session has.
+                          description: The name of the interface, which no other MirrorSession may use.
                           default: mirror0
                           maxLength: 32
                           x-kubernetes-validations:
@@ -154,7 +154,7 @@ spec:
                               message: "is not a name for a mirror: write mirror and a number, for example mirror0"
                     pod:
                       type: object
-                      description: A pod of this namespace.
+                      description: Sends the copies to a pod of this namespace.
                       properties:
                         name:
                           type: string
@@ -168,7 +168,7 @@ spec:
                         - name
                     gre:
                       type: object
-                      description: A collector that takes GRE; needs spec.mirroring.collectors of the NetworkConfig.
+                      description: Sends the copies to a collector through a GRE tunnel. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
                       properties:
                         remote:
                           type: string
@@ -192,7 +192,7 @@ spec:
                         - remote
                     erspan:
                       type: object
-                      description: A collector that takes ERSPAN; needs spec.mirroring.collectors of the NetworkConfig.
+                      description: Sends the copies to a collector by ERSPAN. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
                       properties:
                         remote:
                           type: string
@@ -208,7 +208,7 @@ spec:
                               message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                         index:
                           type: integer
-                          description: The ERSPAN session, which the collector sees; sessions to one collector need different ones.
+                          description: The ERSPAN session ID that the collector sees. MirrorSessions that send to the same collector need different IDs.
                           default: 1
                           minimum: 1
                           maximum: 1023
@@ -234,7 +234,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -255,7 +255,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -288,26 +288,26 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 startedAt:
                   type: string
-                  description: When it began.
+                  description: When the MirrorSession began.
                   format: date-time
                 expiresAt:
                   type: string
-                  description: When it ends.
+                  description: When the MirrorSession ends.
                   format: date-time
                 pods:
                   type: integer
-                  description: How many pods it mirrors.
+                  description: The number of pods whose traffic is copied.
                   minimum: 0
                 nodes:
                   type: array
-                  description: The nodes of these pods, the first 16.
+                  description: The nodes on which the mirrored pods run, at most 16.
                   maxItems: 16
                   items:
                     type: string
@@ -316,7 +316,7 @@ spec:
                   x-kubernetes-list-type: set
                 nodeCount:
                   type: integer
-                  description: How many nodes these pods are on.
+                  description: The number of nodes on which the mirrored pods run.
                   minimum: 0
                 sink:
                   type: string
@@ -324,20 +324,20 @@ spec:
                   maxLength: 253
                 mechanism:
                   type: string
-                  description: What copies the packets; absent while nothing is copied.
+                  description: The mechanism that copies the packets. The field is absent while nothing is copied.
                   enum:
                     - OpenVSwitch
                 relay:
                   type: object
-                  description: How the nodes send copies to the node of the sink pod.
+                  description: The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
                   properties:
                     node:
                       type: string
-                      description: The node of the sink pod.
+                      description: The node of the pod that receives the copies.
                       maxLength: 253
                     address:
                       type: string
-                      description: The address of that node's tunnels.
+                      description: The tunnel address of the node that receives the copies.
                       maxLength: 39
                     key:
                       type: integer

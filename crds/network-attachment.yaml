@@ -56,7 +56,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Gives selected pods of its namespace an additional network interface, or a device as eth0.
+          description: Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0.
           properties:
             apiVersion:
               type: string
@@ -72,7 +72,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: The pods of this namespace, by their labels; {} selects all.
+                  description: Selects the pods of this namespace that get the interface. {} selects all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -132,7 +132,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
+                  description: The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'
@@ -149,13 +149,13 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 priority:
                   type: integer
-                  description: "The order among NetworkAttachments that give a pod the same interface: the smaller number wins."
+                  description: If several NetworkAttachments give a pod an interface with the same name, the one with the smallest priority applies.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 provision:
                   type: string
-                  description: "WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name."
+                  description: When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose.
                   default: WithPod
                   enum:
                     - WithPod
@@ -205,7 +205,7 @@ spec:
                       message: "has a destination twice: write each destination once"
                 services:
                   type: array
-                  description: Services of this namespace, without a selector, whose endpoints are this interface of the pods; the controller writes their EndpointSlices.
+                  description: Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
                   maxItems: 16
                   items:
                     type: string
@@ -222,7 +222,7 @@ spec:
                   properties:
                     resource:
                       type: string
-                      description: A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+                      description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
                       maxLength: 317
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -253,13 +253,13 @@ spec:
                   message: "is required for an additional interface: write the name of a Subnet"
                 - rule: self.interface != 'eth0' || (has(self.device) && has(self.device.resource) && !has(self.subnet) && !has(self.routes) && self.provision == 'WithPod')
                   fieldPath: .interface
-                  message: "is the interface that every pod has: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision"
+                  message: "is eth0, which every pod has already: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision"
                 - rule: self.interface != 'eth0' || !has(self.services)
                   fieldPath: .services
                   message: "is for additional interfaces: remove services, and give the Service a selector, which leads to eth0"
                 - rule: self.provision == 'WithPod' || !has(self.routes) || self.routes.all(r, !isCIDR(r.destination) || cidr(r.destination).prefixLength() > 0)
                   fieldPath: .routes
-                  message: "has a default route, which an interface on request can't take from eth0: remove it, or write provision: WithPod"
+                  message: "has a default route, which an interface with provision: OnRequest can't have: remove it, or write provision: WithPod"
                 - rule: "!has(self.device) || !has(self.device.vhostUser) || (!has(self.routes) && self.provision == 'WithPod')"
                   fieldPath: .device
                   message: "has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision"
@@ -269,7 +269,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -290,7 +290,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -323,7 +323,7 @@ spec:
                   minimum: -1
                 editedAt:
                   type: string
-                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
                   format: date-time
                 pods:
                   type: object
@@ -331,15 +331,15 @@ spec:
                   properties:
                     attached:
                       type: integer
-                      description: Pods that have the interface.
+                      description: The number of pods that have the interface.
                       minimum: 0
                     pending:
                       type: integer
-                      description: Running pods without the interface, because they are older than this object; recreate them to add it.
+                      description: The number of running pods that lack the interface, because they started before this NetworkAttachment existed. Recreate these pods to add the interface.
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: Pods that get this interface from another NetworkAttachment.
+                      description: The number of selected pods that get an interface of this name from another NetworkAttachment instead.
                       minimum: 0
               default:
                 conditions:

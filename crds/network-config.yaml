@@ -99,17 +99,17 @@ spec:
                     - VXLAN
                 encryption:
                   type: string
-                  description: "Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled."
+                  description: Whether WireGuard encrypts the tunnels between the nodes. The default is Disabled.
                   enum:
                     - Enabled
                     - Disabled
                 hybridOverlay:
                   type: object
-                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
+                  description: Connects the pod network by plain VXLAN to nodes that do not run Subnetes, such as Windows nodes, and to other VXLAN endpoints. It is off by default.
                   properties:
                     agent:
                       type: string
-                      description: The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
+                      description: The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
                       enum:
                         - Flannel
                         - OVNKubernetes
@@ -144,7 +144,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the endpoint in messages.
+                            description: A name that identifies the endpoint in status messages.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -164,7 +164,7 @@ spec:
                                 message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                           mac:
                             type: string
-                            description: The MAC address of the endpoint's router in the VNI.
+                            description: The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -174,7 +174,7 @@ spec:
                                 message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
                           cidrs:
                             type: array
-                            description: The IPv4 ranges behind the endpoint, inside the shared Subnet.
+                            description: The IPv4 ranges that nodes route to this endpoint. They must lie inside the Subnet that hybridOverlay.subnet names.
                             minItems: 1
                             maxItems: 16
                             items:
@@ -210,7 +210,7 @@ spec:
                           message: "has one address twice: write one entry with all ranges of that endpoint"
                     clearTraffic:
                       type: string
-                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied."
+                      description: The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
                       enum:
                         - Allowed
                         - Denied
@@ -228,7 +228,7 @@ spec:
                       message: "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again"
                 clusterName:
                   type: string
-                  description: The name by which other clusters know this one; RemoteClusters need it.
+                  description: The name by which other clusters know this cluster. You must set it before you can connect clusters with RemoteCluster objects.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -243,7 +243,7 @@ spec:
                   maximum: 9216
                 podCidrs:
                   type: array
-                  description: The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet.
+                  description: The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet.
                   default:
                     - 10.244.0.0/16
                     - fd00:10:244::/64
@@ -251,7 +251,7 @@ spec:
                   maxItems: 2
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -271,7 +271,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 joinCidrs:
                   type: array
-                  description: The ranges of the nodes' addresses in Vpcs whose nodeAttachment names none, at most one of each family.
+                  description: The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6.
                   default:
                     - 100.64.0.0/16
                     - fd00:100:64::/112
@@ -279,7 +279,7 @@ spec:
                   maxItems: 2
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -299,7 +299,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 nodeLocalCidrs:
                   type: array
-                  description: Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
                   maxItems: 16
                   items:
                     type: string
@@ -316,12 +316,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceCidrs:
                   type: array
-                  description: The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
+                  description: The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
                   minItems: 1
                   maxItems: 16
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -338,31 +338,31 @@ spec:
                   x-kubernetes-list-type: atomic
                 quarantineSeconds:
                   type: integer
-                  description: How long a released address is not reused, in seconds, unless no other address is free.
+                  description: How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free.
                   default: 30
                   minimum: 0
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
+                  description: With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: "How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy."
+                  description: Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: "What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies."
+                  description: What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
                   enum:
                     - Evict
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
+                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
                   enum:
                     - Enabled
                     - Disabled
@@ -373,7 +373,7 @@ spec:
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The clusterServices of Vpcs that do not set the field. The default is none.
+                  description: The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -404,7 +404,7 @@ spec:
                     - name
                 dns:
                   type: object
-                  description: The cluster's DNS server, from whose answers policies with domain names learn addresses.
+                  description: Describes the cluster's DNS server. Subnetes reads this server's responses to learn the addresses of the domain names that policies allow.
                   default:
                     service:
                       namespace: kube-system
@@ -439,7 +439,7 @@ spec:
                         - name
                     clusterDomain:
                       type: string
-                      description: The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+                      description: The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -447,18 +447,18 @@ spec:
                           messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
-                      description: How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies.
+                      description: "For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies."
                       default: 3600
                       minimum: 60
                       maximum: 604800
                 flowHistoryMinutes:
                   type: integer
-                  description: The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
+                  description: How many minutes of past connections the controller keeps for the command subnetes flows --since. If omitted, Subnetes logs connections only while somebody runs subnetes flows.
                   minimum: 1
                   maximum: 60
                 bfd:
                   type: object
-                  description: How fast nodes detect a failed gateway node; one setting for the whole cluster.
+                  description: The BFD timers, which decide how fast nodes detect that a Gateway's node has failed. They apply to the whole cluster.
                   default:
                     minRxMilliseconds: 300
                     minTxMilliseconds: 300
@@ -466,13 +466,13 @@ spec:
                   properties:
                     minRxMilliseconds:
                       type: integer
-                      description: The shortest interval between two received packets, in milliseconds.
+                      description: The shortest interval between two received BFD packets, in milliseconds.
                       default: 300
                       minimum: 100
                       maximum: 60000
                     minTxMilliseconds:
                       type: integer
-                      description: The shortest interval between two sent packets, in milliseconds.
+                      description: The shortest interval between two sent BFD packets, in milliseconds.
                       default: 300
                       minimum: 100
                       maximum: 60000
@@ -484,20 +484,20 @@ spec:
                       maximum: 20
                 mirroring:
                   type: object
-                  description: Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
+                  description: Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
                   default:
                     nodeInterfaces: Denied
                   properties:
                     nodeInterfaces:
                       type: string
-                      description: Whether sessions may copy to interfaces of the nodes, where the nodes' administrators can read the traffic.
+                      description: Whether MirrorSessions may copy packets to interfaces of the nodes, where the nodes' administrators can read them.
                       default: Denied
                       enum:
                         - Allowed
                         - Denied
                     collectors:
                       type: array
-                      description: The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
+                      description: The address ranges of the collectors to which MirrorSessions may send copies by GRE or ERSPAN. By default, no collector is permitted.
                       maxItems: 32
                       items:
                         type: string
@@ -646,7 +646,7 @@ spec:
                               message: "is not a name for a mirror: write mirror and a number, for example mirror0"
                         direction:
                           type: string
-                          description: "The direction of the copied packets, seen from the pods: Ingress is what they receive."
+                          description: Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send.
                           default: Both
                           enum:
                             - Ingress
@@ -656,13 +656,13 @@ spec:
                         - nodeSelector
                     sessionsPerNamespace:
                       type: integer
-                      description: The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
+                      description: The maximum number of active MirrorSessions in one namespace. Open vSwitch supports only 32 mirrors on a node, and this quota keeps one namespace from using them all. The default is no limit.
                       format: int32
                       minimum: 0
                       maximum: 1000
                 database:
                   type: object
-                  description: Where the OVN databases are. The default is the controller's and agents' own settings.
+                  description: The addresses of the OVN databases. If omitted, the controller and the agents use their command-line flags.
                   properties:
                     northbound:
                       type: array
@@ -716,7 +716,7 @@ spec:
                   message: "needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port"
                 - rule: "!has(self.hybridOverlay) || !has(self.encryption) || self.encryption != 'Enabled' || (has(self.hybridOverlay.clearTraffic) && self.hybridOverlay.clearTraffic == 'Allowed')"
                   fieldPath: .hybridOverlay
-                  message: "is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept clear traffic with foreign nodes, or remove one of the two"
+                  message: "is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept unencrypted traffic with nodes that do not run Subnetes, or remove one of the two"
                 - rule: "!has(self.serviceCidrs) || !(self.serviceCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.serviceCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .serviceCidrs
                   message: "overlaps joinCidrs: choose ranges that have no address in common"
@@ -726,7 +726,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -747,7 +747,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -788,7 +788,7 @@ spec:
                   properties:
                     phase:
                       type: string
-                      description: "Starting: nodes encrypt where they can; Enforced: they drop clear tunnel packets; Opening and Stopping: the two steps of switching it off."
+                      description: In the phase Starting, nodes encrypt traffic to the nodes that are ready for it. In Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
                       enum:
                         - Starting
                         - Enforced
@@ -796,11 +796,11 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: A number that grows with each change of the phase or the generations, and that nodes confirm.
+                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when to continue.
                       minimum: 0
                     generations:
                       type: array
-                      description: The generation of keys in use, followed by the next one while keys are replaced.
+                      description: The sequence number of the WireGuard keys in use. During a key rotation, the list also has the number of the new keys.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -810,20 +810,20 @@ spec:
                       x-kubernetes-list-type: atomic
                     rotatedAt:
                       type: string
-                      description: When the keys in use were complete.
+                      description: When the nodes finished switching to the current WireGuard keys.
                       format: date-time
                       maxLength: 32
                     rotation:
                       type: string
-                      description: The value of the annotation subnetes.io/rotate-keys for which keys were last replaced.
+                      description: The value of the annotation subnetes.io/rotate-keys that triggered the last key rotation.
                       maxLength: 253
                     mtu:
                       type: integer
-                      description: The largest packet of a pod that passes the encrypted tunnels without fragments.
+                      description: The size of the largest packet that a pod can send through the encrypted tunnels without fragmentation.
                       minimum: 0
                     earlierMtus:
                       type: array
-                      description: The last other values of mtu, by which agents know the limits that they have set on routes.
+                      description: Previous values of encryption.mtu. The agents use them to recognize the routes on which they had set an MTU, and to update these routes.
                       maxItems: 16
                       items:
                         type: integer
@@ -831,11 +831,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     pairs:
                       type: string
-                      description: How many pairs of Ready nodes are encrypted, of how many.
+                      description: The number of pairs of Ready nodes whose traffic is encrypted, and the total number of pairs, for example 3/3.
                       maxLength: 32
                     failing:
                       type: array
-                      description: The first pairs of Ready nodes that are not encrypted.
+                      description: The pairs of Ready nodes that have no working encrypted connection. A long list is truncated.
                       maxItems: 16
                       items:
                         type: object
@@ -843,7 +843,7 @@ spec:
                         properties:
                           nodes:
                             type: array
-                            description: The two nodes.
+                            description: The names of the two nodes.
                             maxItems: 2
                             items:
                               type: string
@@ -851,7 +851,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           reason:
                             type: string
-                            description: The likely cause.
+                            description: The likely reason why encryption between the two nodes fails.
                             maxLength: 1024
                         required:
                           - nodes
@@ -864,11 +864,11 @@ spec:
                     - rotatedAt
                 hybridOverlay:
                   type: object
-                  description: The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+                  description: The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
                   properties:
                     subnet:
                       type: string
-                      description: The shared Subnet.
+                      description: The Subnet that contains the podCIDRs of all nodes, with or without Subnetes.
                       maxLength: 63
                     vni:
                       type: integer
@@ -876,15 +876,15 @@ spec:
                       minimum: 1
                     port:
                       type: integer
-                      description: The UDP port.
+                      description: The UDP port that VXLAN uses.
                       minimum: 1
                     connected:
                       type: string
-                      description: How many foreign nodes and endpoints are connected, of how many.
+                      description: The number of connected peers and the total number of peers, for example 2/3. A peer is a node without Subnetes, or another VXLAN endpoint.
                       maxLength: 32
                     peers:
                       type: array
-                      description: The connected foreign nodes and endpoints.
+                      description: The connected nodes that do not run Subnetes, and the other connected VXLAN endpoints.
                       maxItems: 1000
                       items:
                         type: object
@@ -892,19 +892,19 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the Node, or endpoint/ and the name of the endpoint.
+                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
                             maxLength: 253
                           address:
                             type: string
-                            description: Its address.
+                            description: The IP address to which nodes send VXLAN packets for this peer.
                             maxLength: 15
                           mac:
                             type: string
-                            description: The MAC address of its router.
+                            description: The MAC address of the peer's VXLAN interface.
                             maxLength: 17
                           cidrs:
                             type: array
-                            description: Its ranges.
+                            description: The address ranges that nodes route to this peer.
                             maxItems: 16
                             items:
                               type: string
@@ -918,7 +918,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     nodeCidrs:
                       type: array
-                      description: The podCIDRs of the nodes with Subnetes, joined where they are adjacent.
+                      description: The podCIDRs of the nodes that run Subnetes. Adjacent ranges are merged.
                       maxItems: 5000
                       items:
                         type: string
@@ -926,7 +926,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     omitted:
                       type: array
-                      description: The first nodes and endpoints that are left out.
+                      description: The nodes and VXLAN endpoints that could not be connected. A long list is truncated.
                       maxItems: 32
                       items:
                         type: object
@@ -934,11 +934,11 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name, as in peers.
+                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
                             maxLength: 253
                           reason:
                             type: string
-                            description: Why it is left out.
+                            description: Why the node or endpoint could not be connected.
                             enum:
                               - NoPodCIDR
                               - NotAnnounced
@@ -947,7 +947,7 @@ spec:
                               - TooManyPeers
                           message:
                             type: string
-                            description: The cause and the cure.
+                            description: A description of the problem, and how to fix it.
                             maxLength: 1024
                         required:
                           - name
@@ -962,25 +962,25 @@ spec:
                     - nodeCidrs
                 policyEnforcement:
                   type: string
-                  description: What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
+                  description: The value that applies if you omit spec.policyEnforcement. The controller sets it to Strict in a new installation.
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: What applies while spec.policyRanges is absent. The controller sets it to Exact in a new installation.
+                  description: The value that applies if you omit spec.policyRanges. The controller sets it to Exact in a new installation.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: "What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
+                  description: "The value that applies if you omit spec.misplacedPods. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
                   enum:
                     - Evict
                     - Report
                 loadBalancerCidrs:
                   type: array
-                  description: The ranges of the LoadBalancerIPPools that the nodes serve, at most 1024. A node drops packets for these ranges that no Service takes.
+                  description: The ranges of the LoadBalancerIPPools whose traffic arrives at the nodes, at most 1024. A node drops a packet to these ranges unless it is for a Service.
                   maxItems: 1024
                   items:
                     type: string
@@ -989,11 +989,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
-                  description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+                  description: When the cluster was upgraded to a release that can evict pods which started in the wrong network. Subnets and other objects that were created before this time never cause such an eviction, and stay Ready.
                   format: date-time
                 defaultsCreated:
                   type: boolean
-                  description: Whether the controller has created the Vpc and the Subnet named default, which it does once.
+                  description: Whether the controller has created the Vpc and the Subnet named default. If you delete them later, the controller does not create them again.
               default:
                 conditions:
                   - type: Accepted

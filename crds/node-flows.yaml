@@ -34,7 +34,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows.
+          description: An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows.
           properties:
             apiVersion:
               type: string
@@ -50,12 +50,12 @@ spec:
               properties:
                 intervalMilliseconds:
                   type: integer
-                  description: The least time between two reports, in milliseconds.
+                  description: The minimum time between two reports of the node's agent, in milliseconds.
                   minimum: 100
                   maximum: 10000000
                 newestReader:
                   type: string
-                  description: The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+                  description: Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
                   maxLength: 64
               required:
                 - intervalMilliseconds
@@ -65,7 +65,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -86,7 +86,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -119,19 +119,19 @@ spec:
                   minimum: -1
                 listening:
                   type: boolean
-                  description: Whether the agent receives packets from Open vSwitch.
+                  description: Whether the agent is receiving the first packets of new connections from Open vSwitch.
                 interruptions:
                   type: integer
-                  description: How often the agent has stopped receiving packets, by a restart of its own or of Open vSwitch.
+                  description: How often the logging of connections was interrupted, because the agent or Open vSwitch restarted.
                   format: int64
                   minimum: 0
                 total:
                   type: integer
-                  description: The number of first packets so far, including those that were left out.
+                  description: The number of logged packets so far, each of which begins a connection. It includes the packets that rate limits kept out of the reports.
                   minimum: 0
                 batch:
                   type: string
-                  description: The headers of the first packets since the report before, as JSON in gzip and base64.
+                  description: The connections that were observed since the previous report, as JSON that is compressed with gzip and encoded in Base64.
                   maxLength: 500000
               default:
                 conditions: []

@@ -31,7 +31,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The public keys with which other nodes encrypt to one node, written by the controller.
+          description: An internal object in which the controller publishes a node's WireGuard public keys. Other nodes use the keys to encrypt traffic to that node.
           properties:
             apiVersion:
               type: string
@@ -47,7 +47,7 @@ spec:
               properties:
                 address:
                   type: string
-                  description: The address of the node's tunnels.
+                  description: The IP address that the node uses for its tunnels to other nodes.
                   maxLength: 39
                 keys:
                   type: array
@@ -59,12 +59,12 @@ spec:
                     properties:
                       generation:
                         type: integer
-                        description: The generation that the key belongs to.
+                        description: The key's sequence number, which increases with each key rotation.
                         minimum: 0
                         maximum: 9999
                       publicKey:
                         type: string
-                        description: The public key of WireGuard, in Base64.
+                        description: The node's WireGuard public key, in Base64.
                         maxLength: 44
                     required:
                       - generation
@@ -79,7 +79,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -100,7 +100,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:

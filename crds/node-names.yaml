@@ -31,7 +31,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The addresses that pods of one node received in DNS answers for the domain names in policies, written by the node's agent.
+          description: An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names.
           properties:
             apiVersion:
               type: string
@@ -47,7 +47,7 @@ spec:
               properties:
                 names:
                   type: object
-                  description: The addresses by domain name, as policies write the name; absent while the node does not forward DNS queries.
+                  description: The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -60,7 +60,7 @@ spec:
                     x-kubernetes-list-type: atomic
                 expired:
                   type: object
-                  description: "Addresses whose time is over, by domain name: connections to them go on, and new ones are not allowed."
+                  description: The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -77,7 +77,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -98,7 +98,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -131,7 +131,7 @@ spec:
                   minimum: -1
                 revision:
                   type: integer
-                  description: The revision of the northbound database (NB_Global.nb_cfg) that holds these addresses, which the node needs before the agent lets answers go.
+                  description: The revision of OVN's northbound database (NB_Global.nb_cfg) in which the learned addresses are allowed. The agent delays a DNS response until its node has applied this revision.
                   minimum: 0
               default:
                 conditions: []

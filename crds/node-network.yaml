@@ -62,7 +62,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: One node's settings and its state as its agent reports it. It has the Node's name.
+          description: The network settings of one node, and the status that the node's Subnetes agent reports. A NodeNetwork has the same name as its Node.
           properties:
             apiVersion:
               type: string
@@ -113,13 +113,13 @@ spec:
                         - VXLAN
                 gateway:
                   type: string
-                  description: "Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed."
+                  description: With Denied, no Gateway runs on this node, which is useful during maintenance. The default is Allowed.
                   enum:
                     - Allowed
                     - Denied
                 providerNetworks:
                   type: array
-                  description: The node's own uplinks of ProviderNetworks, which go before those that the ProviderNetworks name.
+                  description: The NICs that connect this node to physical networks. An entry overrides the NIC that the ProviderNetwork's spec.uplinks chooses for this node.
                   maxItems: 16
                   items:
                     type: object
@@ -127,7 +127,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The ProviderNetwork.
+                        description: The name of the ProviderNetwork.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -135,14 +135,14 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       interface:
                         type: string
-                        description: The node's NIC.
+                        description: The node's NIC that is connected to the physical network.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       shared:
                         type: boolean
-                        description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
                     required:
                       - name
                       - interface
@@ -158,26 +158,26 @@ spec:
                   properties:
                     localASN:
                       type: integer
-                      description: The node's AS number, which goes before that of its BGPPeers.
+                      description: The node's AS number, which overrides spec.localASN of the BGPPeers that select the node.
                       format: int64
                       minimum: 1
                       maximum: 4294967294
                       x-kubernetes-validations:
                         - rule: self != 23456
-                          message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
+                          message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                 hardwareOffload:
                   type: string
-                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise."
+                  description: With Enabled, Open vSwitch offloads packet forwarding to NICs that support it. The setting takes effect when Open vSwitch restarts. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
                   enum:
                     - Enabled
                     - Disabled
                 dpdk:
                   type: object
-                  description: Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+                  description: Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
                   properties:
                     cores:
                       type: array
-                      description: The numbers of the CPUs that poll for packets, each with one thread.
+                      description: The IDs of the CPUs that poll for packets. DPDK runs one thread on each of them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -187,7 +187,7 @@ spec:
                       x-kubernetes-list-type: set
                     memoryGiB:
                       type: integer
-                      description: The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
+                      description: The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
                       minimum: 1
                       maximum: 1024
                     maxSleepMicroseconds:
@@ -215,7 +215,7 @@ spec:
                               message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                         prefixLength:
                           type: integer
-                          description: The prefix length with which the NIC gets spec.tunnel.address.
+                          description: The prefix length of the NIC's IP address. The address itself comes from spec.tunnel.address.
                           minimum: 1
                           maximum: 127
                         mtu:
@@ -250,7 +250,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -271,7 +271,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -308,7 +308,7 @@ spec:
                   maxLength: 253
                 tunnel:
                   type: object
-                  description: The node's end of the tunnels as it is in effect.
+                  description: The settings that the node currently uses for its tunnels to other nodes.
                   properties:
                     address:
                       type: string
@@ -316,21 +316,21 @@ spec:
                       maxLength: 39
                     encapsulation:
                       type: string
-                      description: The encapsulation.
+                      description: The tunnel protocol.
                       enum:
                         - Geneve
                         - VXLAN
                     mtu:
                       type: integer
-                      description: The MTU of the interface that has the address.
+                      description: The MTU of the interface that has the node's tunnel address.
                       minimum: 0
                 encryption:
                   type: object
-                  description: The node's part in encryption; absent while that is off.
+                  description: The state of WireGuard encryption on this node. The field is absent while encryption is off.
                   properties:
                     phase:
                       type: string
-                      description: The phase that the node has applied.
+                      description: The phase of encryption that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
                       enum:
                         - Starting
                         - Enforced
@@ -338,7 +338,7 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: The revision in the status of the NetworkConfig that the node has applied.
+                      description: The latest value of the NetworkConfig's status.encryption.revision that the node has applied.
                       minimum: 0
                     keys:
                       type: array
@@ -350,12 +350,12 @@ spec:
                         properties:
                           generation:
                             type: integer
-                            description: The generation that the key belongs to.
+                            description: The key's sequence number, which increases with each key rotation.
                             minimum: 0
                             maximum: 9999
                           publicKey:
                             type: string
-                            description: The public key of WireGuard, in Base64.
+                            description: The node's WireGuard public key, in Base64.
                             maxLength: 44
                         required:
                           - generation
@@ -363,11 +363,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     confirmed:
                       type: string
-                      description: A digest of the newest keys of all Ready nodes, once the node encrypts to all of them; only while encryption starts or keys are replaced.
+                      description: A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts to all these nodes. The field is present only while encryption starts, and during a key rotation.
                       maxLength: 64
                     unreached:
                       type: array
-                      description: The first Ready nodes to which this node has no working encrypted path.
+                      description: The Ready nodes to which this node has no working encrypted connection. A long list is truncated.
                       maxItems: 16
                       items:
                         type: string
@@ -375,11 +375,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     unreachedCount:
                       type: integer
-                      description: How many such nodes there are.
+                      description: The number of Ready nodes to which this node has no working encrypted connection.
                       minimum: 0
                     stalled:
                       type: string
-                      description: The first Ready node whose new key has had no handshake for 20 seconds; only while keys are replaced.
+                      description: During a key rotation, a Ready node with whose new key this node has failed to complete a WireGuard handshake for 20 seconds.
                       maxLength: 253
                     problem:
                       type: string
@@ -387,19 +387,19 @@ spec:
                       maxLength: 1024
                 hybridOverlay:
                   type: object
-                  description: The node's VXLAN device of the hybrid overlay, once it works.
+                  description: The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.
                   properties:
                     address:
                       type: string
-                      description: The address from which it sends.
+                      description: The source address of the node's VXLAN packets.
                       maxLength: 15
                     mac:
                       type: string
-                      description: Its MAC address.
+                      description: The MAC address of the node's VXLAN device.
                       maxLength: 17
                     cidr:
                       type: string
-                      description: The node's range.
+                      description: The node's podCIDR, which the other VXLAN endpoints route to this node.
                       maxLength: 18
                     vni:
                       type: integer
@@ -412,10 +412,10 @@ spec:
                     - vni
                 awaitsTunnels:
                   type: boolean
-                  description: True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
+                  description: True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Such a node has no unencrypted traffic to preserve, so a new cluster can enforce encryption from the start.
                 versions:
                   type: object
-                  description: The versions of what runs on the node.
+                  description: The versions of the network software on the node.
                   properties:
                     agent:
                       type: string
@@ -435,13 +435,13 @@ spec:
                       maxLength: 127
                 datapath:
                   type: string
-                  description: "System: the kernel forwards packets; Userspace: ovs-vswitchd does."
+                  description: Where Open vSwitch forwards packets. System means in the kernel, and Userspace means in the process ovs-vswitchd.
                   enum:
                     - System
                     - Userspace
                 hardwareOffload:
                   type: string
-                  description: "How Open vSwitch runs now; RestartNeeded: it applies spec.hardwareOffload when it is restarted; absent while the spec says nothing."
+                  description: Whether Open vSwitch currently uses hardware offload. RestartNeeded means that you must restart Open vSwitch to apply spec.hardwareOffload. The field is absent if spec.hardwareOffload is not set.
                   enum:
                     - Enabled
                     - Disabled
@@ -456,7 +456,7 @@ spec:
                       maxLength: 63
                     cores:
                       type: array
-                      description: The CPUs that poll for packets; absent if Open vSwitch is not the bundled one.
+                      description: The CPUs that poll for packets. The field is absent if you installed Open vSwitch yourself.
                       maxItems: 64
                       items:
                         type: integer
@@ -468,7 +468,7 @@ spec:
                       maxLength: 64
                 serviceLink:
                   type: integer
-                  description: The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.
+                  description: An internal number that the controller assigns to the node once. Subnetes derives from it the source addresses with which the node connects to Services in private Vpcs, such as those in a Vpc's servicesForNodes.
                   minimum: 0
                   maximum: 8188
                 bandwidthPlugin:
@@ -476,7 +476,7 @@ spec:
                   description: True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
                 privateProbes:
                   type: string
-                  description: Whether probes reach pods of Vpcs without nodeAttachment, or what the node lacks for that; absent while no such pod has probes.
+                  description: Whether the kubelet's probes can reach pods in private Vpcs (Vpcs without nodeAttachment). Any value other than Supported names what the node lacks. The field is absent while no such pod on the node has probes.
                   enum:
                     - Supported
                     - KubeletNotFound
@@ -496,7 +496,7 @@ spec:
                   x-kubernetes-list-type: set
                 providerNetworks:
                   type: array
-                  description: The node's bridges of ProviderNetworks.
+                  description: The node's connections to physical networks, with one Open vSwitch bridge for each ProviderNetwork.
                   maxItems: 16
                   items:
                     type: object
@@ -504,11 +504,11 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The ProviderNetwork.
+                        description: The name of the ProviderNetwork.
                         maxLength: 63
                       interface:
                         type: string
-                        description: The node's NIC.
+                        description: The node's NIC that is connected to the physical network.
                         maxLength: 15
                       bridge:
                         type: string
@@ -516,7 +516,7 @@ spec:
                         maxLength: 15
                       state:
                         type: string
-                        description: Whether it is in effect.
+                        description: Whether the node is connected to the physical network.
                         enum:
                           - Ready
                           - LinkDown
@@ -525,7 +525,7 @@ spec:
                           - RolledBack
                       message:
                         type: string
-                        description: Why it is not Ready.
+                        description: Why the node's connection to the physical network is not Ready.
                         maxLength: 1024
                     required:
                       - name
@@ -534,19 +534,19 @@ spec:
                     - name
                 border:
                   type: object
-                  description: The node's part in links to other clusters; absent unless it is a border node.
+                  description: The state of the node's tunnels to other clusters. The field is present only on border nodes, which carry the traffic between clusters.
                   properties:
                     publicKey:
                       type: string
-                      description: Its public key of WireGuard for these links, in Base64.
+                      description: The node's WireGuard public key for tunnels to other clusters, in Base64.
                       maxLength: 44
                     problem:
                       type: string
-                      description: Why the node cannot encrypt these links.
+                      description: Why the node cannot encrypt its tunnels to other clusters.
                       maxLength: 1024
                     peerings:
                       type: array
-                      description: The VpcPeerings whose bridge is in place.
+                      description: The VpcPeerings with other clusters for which this node has set up an Open vSwitch bridge.
                       maxItems: 256
                       items:
                         type: object
@@ -554,11 +554,11 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The VpcPeering.
+                            description: The name of the VpcPeering.
                             maxLength: 63
                           reached:
                             type: array
-                            description: The border nodes of the other cluster whose BFD session is up.
+                            description: The addresses of the other cluster's nodes with which this node has a working BFD session.
                             maxItems: 5
                             items:
                               type: string
@@ -567,10 +567,10 @@ spec:
                             x-kubernetes-list-type: atomic
                           clear:
                             type: boolean
-                            description: True while the bridge has a tunnel outside of WireGuard.
+                            description: True while the node has an unencrypted tunnel for this peering.
                           settled:
                             type: boolean
-                            description: True once the node has had a session, or none, for five seconds.
+                            description: True once the node's connectivity to the other cluster has been stable for five seconds, whether it is up or down.
                         required:
                           - name
                           - reached
@@ -579,7 +579,7 @@ spec:
                     - peerings
                 foreignAddresses:
                   type: array
-                  description: Addresses of External Subnets that hosts on the physical network have, so that no pod gets them.
+                  description: Addresses that the node found in use by other hosts on a physical network. Subnetes does not give these addresses to pods.
                   maxItems: 64
                   items:
                     type: object
@@ -587,11 +587,11 @@ spec:
                     properties:
                       subnet:
                         type: string
-                        description: The Subnet.
+                        description: The External Subnet that contains the address.
                         maxLength: 63
                       address:
                         type: string
-                        description: The address.
+                        description: The address that another host uses.
                         maxLength: 39
                       mac:
                         type: string
@@ -599,7 +599,7 @@ spec:
                         maxLength: 17
                       seenAt:
                         type: string
-                        description: Since when this is known.
+                        description: When the node discovered that another host uses the address.
                         format: date-time
                         maxLength: 32
                     required:
@@ -609,7 +609,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 hostNetworks:
                   type: array
-                  description: Networks and addresses that the node itself uses, which a Subnet of a Vpc with a nodeAttachment must not overlap; absent while the agent is of an older version.
+                  description: The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
                   maxItems: 128
                   items:
                     type: object
@@ -621,7 +621,7 @@ spec:
                         maxLength: 43
                       use:
                         type: string
-                        description: "Connected: one of the node's interfaces is in this network; Routed: the node reaches it through a router; NextHop: such a router; APIServer and Database: an address of the API server or of an OVN database."
+                        description: How the node uses this network or address. Connected is the network of one of the node's interfaces, and Routed is a network that the node reaches through a router. NextHop, APIServer and Database are the addresses of a router, the API server and an OVN database.
                         enum:
                           - Connected
                           - Routed
@@ -630,7 +630,7 @@ spec:
                           - Database
                       interface:
                         type: string
-                        description: The node's interface that leads there.
+                        description: The interface through which the node reaches this network.
                         maxLength: 15
                     required:
                       - cidr
@@ -638,11 +638,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 trafficFaults:
                   type: array
-                  description: Why other nodes should take over this node's Gateways, links to other clusters and announcements.
+                  description: The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes moves its Gateways, tunnels to other clusters and BGP announcements to healthier nodes.
                   maxItems: 8
                   items:
                     type: string
-                    description: A fault that has lasted; a missing session concerns only routed Gateways.
+                    description: A persistent fault. A missing BGP session affects only routed Gateways.
                     enum:
                       - SwitchDown
                       - TunnelsBroken
@@ -660,7 +660,7 @@ spec:
                       minimum: 1
                     sessions:
                       type: array
-                      description: The sessions.
+                      description: The node's BGP sessions, one for each router.
                       maxItems: 64
                       items:
                         type: object
@@ -668,11 +668,11 @@ spec:
                         properties:
                           peer:
                             type: string
-                            description: The BGPPeer.
+                            description: The BGPPeer that defines the session.
                             maxLength: 253
                           router:
                             type: string
-                            description: The router, as the BGPPeer names it.
+                            description: The router, as it is written in the BGPPeer's spec.routers.
                             maxLength: 64
                           state:
                             type: string
@@ -682,7 +682,7 @@ spec:
                               - Down
                           since:
                             type: string
-                            description: When it was established, in the form of RFC 3339.
+                            description: When the session was established, as an RFC 3339 time.
                             maxLength: 32
                           bfd:
                             type: string
@@ -692,18 +692,18 @@ spec:
                               - Down
                           announced:
                             type: integer
-                            description: How many prefixes the router was sent.
+                            description: How many prefixes the node has announced to the router.
                             minimum: 0
                           yields:
                             type: boolean
-                            description: Whether the speaker makes its routes a last resort when it loses its agent.
+                            description: Whether the node's BGP speaker would lower the preference of its routes if the Subnetes agent stopped, so that the router chooses other nodes.
                           learnt:
                             type: integer
                             description: How many of the router's routes were accepted.
                             minimum: 0
                           reason:
                             type: string
-                            description: What is wrong.
+                            description: Why the session does not work.
                             enum:
                               - NoSession
                               - SpeakerMissing
@@ -715,7 +715,7 @@ spec:
                               - PasswordInvalid
                           message:
                             type: string
-                            description: The cause and the cure.
+                            description: A description of the problem, and how to fix it.
                             maxLength: 1024
                         required:
                           - peer
@@ -724,7 +724,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     prefixes:
                       type: array
-                      description: The first of the prefixes that the node announces.
+                      description: The prefixes that the node announces. A long list is truncated.
                       maxItems: 32
                       items:
                         type: string
@@ -736,7 +736,7 @@ spec:
                     - sessions
                 flowExports:
                   type: array
-                  description: The FlowExports that this node follows.
+                  description: The FlowExports that select this node.
                   maxItems: 64
                   items:
                     type: object
@@ -744,18 +744,18 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The FlowExport.
+                        description: The name of the FlowExport.
                         maxLength: 253
                       state:
                         type: string
-                        description: Whether Open vSwitch exports for it.
+                        description: Whether the node's Open vSwitch sends flow records for this FlowExport.
                         enum:
                           - Ready
                           - Pending
                           - Failed
                       message:
                         type: string
-                        description: Why it exports nothing.
+                        description: Why the node sends no flow records for this FlowExport.
                         maxLength: 1024
                     required:
                       - name
@@ -765,7 +765,7 @@ spec:
                     - name
                 mirrors:
                   type: array
-                  description: The node's part of the MirrorSessions that have pods or their sink here.
+                  description: The MirrorSessions that copy packets from a pod on this node, or to a pod on this node.
                   maxItems: 64
                   items:
                     type: object
@@ -773,7 +773,7 @@ spec:
                     properties:
                       session:
                         type: string
-                        description: The MirrorSession, as namespace/name; NetworkConfig/default stands for the mirror of the whole node.
+                        description: The MirrorSession, as namespace/name. The value NetworkConfig/default means the NetworkConfig's mirroring.nodeMirror, which copies the packets of all pods on the node.
                         maxLength: 317
                       state:
                         type: string
@@ -795,7 +795,7 @@ spec:
                     - session
                 attachments:
                   type: array
-                  description: The node's ports in Vpcs with a nodeAttachment.
+                  description: The node's network interfaces in Vpcs. The node has one in each Vpc with nodeAttachment.
                   maxItems: 32
                   items:
                     type: object
@@ -803,7 +803,7 @@ spec:
                     properties:
                       vpc:
                         type: string
-                        description: The Vpc.
+                        description: The Vpc to which the interface connects the node.
                         maxLength: 63
                       addresses:
                         type: array
@@ -823,7 +823,7 @@ spec:
                         maxLength: 15
                       gateways:
                         type: array
-                        description: The router's addresses in the join network.
+                        description: The addresses of the Vpc's router, which the node uses as the next hop to the Vpc's pods.
                         maxItems: 2
                         items:
                           type: string

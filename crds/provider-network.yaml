@@ -44,7 +44,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge.
+          description: A physical (underlay) network, and the NIC that connects each node to it. Subnetes connects that NIC to an Open vSwitch bridge.
           properties:
             apiVersion:
               type: string
@@ -60,10 +60,10 @@ spec:
               properties:
                 staticRoutes:
                   type: boolean
-                  description: Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+                  description: Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
                 uplinks:
                   type: array
-                  description: "The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected."
+                  description: The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -72,7 +72,7 @@ spec:
                     properties:
                       nodeSelector:
                         type: object
-                        description: The nodes, by their labels. The default is all.
+                        description: Selects the nodes that use this entry. The default is all nodes.
                         properties:
                           matchLabels:
                             type: object
@@ -132,17 +132,17 @@ spec:
                             x-kubernetes-list-type: atomic
                       interface:
                         type: string
-                        description: The NIC.
+                        description: The node's NIC that is connected to the physical network.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       routed:
                         type: boolean
-                        description: Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+                        description: If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
                       shared:
                         type: boolean
-                        description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
                     x-kubernetes-validations:
                       - rule: has(self.interface) != (has(self.routed) && self.routed)
                         message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
@@ -173,7 +173,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -194,7 +194,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -231,15 +231,15 @@ spec:
                   properties:
                     total:
                       type: integer
-                      description: Nodes that are selected.
+                      description: The number of nodes that should be connected to the physical network.
                       minimum: 0
                     ready:
                       type: integer
-                      description: Nodes whose bridge and NIC are in place.
+                      description: The number of nodes that are connected to the physical network.
                       minimum: 0
                 failing:
                   type: array
-                  description: Nodes that are selected and not connected.
+                  description: The nodes that should be connected to the physical network, but are not.
                   maxItems: 16
                   items:
                     type: object
@@ -247,11 +247,11 @@ spec:
                     properties:
                       node:
                         type: string
-                        description: The node.
+                        description: The name of the node.
                         maxLength: 253
                       reason:
                         type: string
-                        description: The state that the NodeNetwork shows.
+                        description: Why the node is not connected, as its NodeNetwork reports in status.providerNetworks.
                         maxLength: 63
                     required:
                       - node

@@ -57,7 +57,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Limits what each selected pod sends and receives, and marks what it sends.
+          description: Limits the bandwidth at which each selected pod sends and receives, and can set a DSCP mark on the packets that the pod sends.
           properties:
             apiVersion:
               type: string
@@ -73,7 +73,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: The pods of this namespace, by their labels; {} selects all.
+                  description: Selects the pods of this namespace to which the limits apply. {} selects all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -151,7 +151,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits. The default is half a second at the full rate.
+                      description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -173,7 +173,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits. The default is half a second at the full rate.
+                      description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -191,7 +191,7 @@ spec:
                       message: "burst needs rate: add rate, or remove burst"
                 rules:
                   type: array
-                  description: Limits and marks for part of the traffic, which then does not count against ingress and egress; the first matching rule applies.
+                  description: Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
                   maxItems: 32
                   items:
                     type: object
@@ -213,7 +213,7 @@ spec:
                           - Egress
                       cidrs:
                         type: array
-                        description: The peers' ranges. The default is every peer.
+                        description: The remote address ranges that the rule matches. The default is all addresses.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -273,7 +273,7 @@ spec:
                             messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                       burst:
                         type: string
-                        description: The burst size in bits. The default is half a second at the full rate.
+                        description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -281,10 +281,10 @@ spec:
                             messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                       unlimited:
                         type: boolean
-                        description: No limit except the Subnet's.
+                        description: Exempts the matching traffic from this QoSPolicy's limits. A limit in the Subnet's spec.qos still applies.
                       dscp:
                         type: integer
-                        description: The DSCP value that packets get; Egress only.
+                        description: The DSCP value to set in matching packets. It is allowed only with the direction Egress.
                         minimum: 0
                         maximum: 47
                     required:
@@ -316,7 +316,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -337,7 +337,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -370,15 +370,15 @@ spec:
                   minimum: -1
                 pods:
                   type: object
-                  description: The pods that it selects.
+                  description: Counts of the pods that this QoSPolicy selects.
                   properties:
                     selected:
                       type: integer
-                      description: How many pods it selects.
+                      description: The number of pods that this QoSPolicy selects.
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: How many of them another policy of the same priority governs.
+                      description: The number of selected pods to which another QoSPolicy with the same priority applies instead.
                       minimum: 0
               default:
                 conditions:

@@ -47,7 +47,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster.
+          description: Another cluster that runs Subnetes, whose Vpcs you can connect to your own Vpcs. The object's name must equal spec.clusterName in that cluster's NetworkConfig.
           properties:
             apiVersion:
               type: string
@@ -70,7 +70,7 @@ spec:
                       message: "is not the URL of an API server with TLS: write https://HOST:PORT, for example https://west.example:6443"
                 secret:
                   type: string
-                  description: The Secret in subnetes-system with token and ca.crt for that server.
+                  description: The Secret in subnetes-system that has the credentials for the other cluster's API server, in the keys token and ca.crt.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -78,13 +78,13 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                 placement:
                   type: object
-                  description: Which nodes may be border nodes; they must also be Ready and allow gateways.
+                  description: Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
                   default:
                     replicas: 2
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels. The default is all.
+                      description: Selects the candidate nodes by their labels. The default is all nodes.
                       properties:
                         matchLabels:
                           type: object
@@ -144,13 +144,13 @@ spec:
                           x-kubernetes-list-type: atomic
                     replicas:
                       type: integer
-                      description: The number of border nodes, the active one included.
+                      description: The number of nodes that can carry the traffic to the other cluster. One of them is active, and the others are standbys.
                       default: 2
                       minimum: 1
                       maximum: 5
                     preferredNodes:
                       type: array
-                      description: The preferred nodes, the most preferred first.
+                      description: The nodes to use if possible, in order of preference.
                       maxItems: 5
                       items:
                         type: string
@@ -184,7 +184,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -205,7 +205,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -238,14 +238,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 nodes:
                   type: array
-                  description: The border nodes of this cluster.
+                  description: The nodes of this cluster that carry the traffic to the other cluster (border nodes).
                   maxItems: 5
                   items:
                     type: string
@@ -254,21 +254,21 @@ spec:
                   x-kubernetes-list-type: atomic
                 link:
                   type: string
-                  description: How packets travel between the clusters; absent while the two have not agreed.
+                  description: Whether traffic between the two clusters is encrypted. The field is absent until the settings of both clusters agree.
                   enum:
                     - Clear
                     - Encrypted
                 offer:
                   type: object
-                  description: What this cluster tells the other one, whose controller reads it here.
+                  description: The nodes, peerings and Services that this cluster publishes for the other cluster. The other cluster's controller reads this field.
                   properties:
                     cluster:
                       type: string
-                      description: The clusterName of the cluster that makes the offer.
+                      description: The name of the cluster that publishes this information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: Its border nodes.
+                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
                       maxItems: 5
                       items:
                         type: object
@@ -276,29 +276,29 @@ spec:
                         properties:
                           address:
                             type: string
-                            description: The address at which the other cluster reaches it.
+                            description: The address at which the other cluster reaches this node.
                             maxLength: 39
                           publicKey:
                             type: string
-                            description: Its public key of WireGuard for links between clusters, in Base64.
+                            description: The node's WireGuard public key for traffic between clusters, in Base64.
                             maxLength: 44
                         required:
                           - address
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the clusters, as this side knows it.
+                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
+                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that it exports to the other cluster.
+                      description: The Services that the publishing cluster exports to the other cluster.
                       maxItems: 256
                       items:
                         type: object
@@ -306,27 +306,27 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the exported Service.
                             maxLength: 63
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the exported Service.
                             maxLength: 63
                           created:
                             type: string
-                            description: When its ServiceExport was created; in a conflict the oldest wins.
+                            description: When the ServiceExport was created. If several clusters export the Service with different settings, the oldest export's settings apply.
                             maxLength: 20
                           headless:
                             type: boolean
-                            description: True if it has no ClusterIP.
+                            description: True if the exported Service is headless, and so has no ClusterIP.
                           affinitySeconds:
                             type: integer
-                            description: The timeout of its session affinity; absent means none.
+                            description: The session affinity timeout of the exported Service. The field is absent if the Service has no session affinity.
                             minimum: 1
                             maximum: 86400
                           families:
                             type: array
-                            description: Its address families.
+                            description: The address families of the exported Service.
                             maxItems: 2
                             items:
                               type: string
@@ -337,7 +337,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           ports:
                             type: array
-                            description: Its ports.
+                            description: The ports of the exported Service.
                             maxItems: 2000
                             items:
                               type: object
@@ -345,23 +345,23 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: Its name, which joins a port of the Service with one of the endpoints.
+                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
                                   maxLength: 63
                                 protocol:
                                   type: string
-                                  description: Its transport protocol.
+                                  description: The port's transport protocol.
                                   enum:
                                     - TCP
                                     - UDP
                                     - SCTP
                                 port:
                                   type: integer
-                                  description: Its number.
+                                  description: The port number.
                                   minimum: 1
                                   maximum: 65535
                                 appProtocol:
                                   type: string
-                                  description: Its application protocol.
+                                  description: The port's application protocol.
                                   maxLength: 63
                               required:
                                 - protocol
@@ -369,7 +369,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: Its ready endpoints that the other cluster reaches.
+                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
                             maxItems: 2000
                             items:
                               type: object
@@ -377,7 +377,7 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in the cluster that makes the offer.
+                                  description: The Vpc in which these endpoints run, in the exporting cluster.
                                   maxLength: 63
                                 ports:
                                   type: array
@@ -389,23 +389,23 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: Its name, which joins a port of the Service with one of the endpoints.
+                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
                                         maxLength: 63
                                       protocol:
                                         type: string
-                                        description: Its transport protocol.
+                                        description: The port's transport protocol.
                                         enum:
                                           - TCP
                                           - UDP
                                           - SCTP
                                       port:
                                         type: integer
-                                        description: Its number.
+                                        description: The port number.
                                         minimum: 1
                                         maximum: 65535
                                       appProtocol:
                                         type: string
-                                        description: Its application protocol.
+                                        description: The port's application protocol.
                                         maxLength: 63
                                     required:
                                       - protocol
@@ -413,7 +413,7 @@ spec:
                                   x-kubernetes-list-type: atomic
                                 endpoints:
                                   type: array
-                                  description: The endpoints.
+                                  description: The pods behind the exported Service.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -421,11 +421,11 @@ spec:
                                     properties:
                                       address:
                                         type: string
-                                        description: The address.
+                                        description: The pod's IP address.
                                         maxLength: 39
                                       hostname:
                                         type: string
-                                        description: The name of the pod below a headless Service.
+                                        description: The pod's host name, which becomes a part of its DNS name if the Service is headless.
                                         maxLength: 63
                                     required:
                                       - address
@@ -445,7 +445,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: Its VpcPeerings with the other cluster.
+                      description: The publishing cluster's VpcPeerings with the other cluster.
                       maxItems: 64
                       items:
                         type: object
@@ -453,15 +453,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The Vpc in the cluster that makes the offer.
+                            description: The peered Vpc in the cluster that publishes this information.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The Vpc in the other cluster.
+                            description: The peered Vpc in the cluster that reads this information.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The ranges of vpc that peer may reach.
+                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -470,7 +470,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The ranges that vpc sends to peer.
+                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
                             maxItems: 16
                             items:
                               type: string
@@ -479,7 +479,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The largest packet that all pods of vpc can receive.
+                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
                             minimum: 576
                             maximum: 65535
                         required:
@@ -494,15 +494,15 @@ spec:
                     - peerings
                 heard:
                   type: object
-                  description: The last valid offer of the other cluster.
+                  description: The last valid copy of the nodes, peerings and Services that the other cluster has published for this cluster.
                   properties:
                     cluster:
                       type: string
-                      description: The clusterName of the cluster that makes the offer.
+                      description: The name of the cluster that publishes this information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: Its border nodes.
+                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
                       maxItems: 5
                       items:
                         type: object
@@ -510,29 +510,29 @@ spec:
                         properties:
                           address:
                             type: string
-                            description: The address at which the other cluster reaches it.
+                            description: The address at which the other cluster reaches this node.
                             maxLength: 39
                           publicKey:
                             type: string
-                            description: Its public key of WireGuard for links between clusters, in Base64.
+                            description: The node's WireGuard public key for traffic between clusters, in Base64.
                             maxLength: 44
                         required:
                           - address
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the clusters, as this side knows it.
+                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
+                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that it exports to the other cluster.
+                      description: The Services that the publishing cluster exports to the other cluster.
                       maxItems: 256
                       items:
                         type: object
@@ -540,27 +540,27 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the exported Service.
                             maxLength: 63
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the exported Service.
                             maxLength: 63
                           created:
                             type: string
-                            description: When its ServiceExport was created; in a conflict the oldest wins.
+                            description: When the ServiceExport was created. If several clusters export the Service with different settings, the oldest export's settings apply.
                             maxLength: 20
                           headless:
                             type: boolean
-                            description: True if it has no ClusterIP.
+                            description: True if the exported Service is headless, and so has no ClusterIP.
                           affinitySeconds:
                             type: integer
-                            description: The timeout of its session affinity; absent means none.
+                            description: The session affinity timeout of the exported Service. The field is absent if the Service has no session affinity.
                             minimum: 1
                             maximum: 86400
                           families:
                             type: array
-                            description: Its address families.
+                            description: The address families of the exported Service.
                             maxItems: 2
                             items:
                               type: string
@@ -571,7 +571,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           ports:
                             type: array
-                            description: Its ports.
+                            description: The ports of the exported Service.
                             maxItems: 2000
                             items:
                               type: object
@@ -579,23 +579,23 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: Its name, which joins a port of the Service with one of the endpoints.
+                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
                                   maxLength: 63
                                 protocol:
                                   type: string
-                                  description: Its transport protocol.
+                                  description: The port's transport protocol.
                                   enum:
                                     - TCP
                                     - UDP
                                     - SCTP
                                 port:
                                   type: integer
-                                  description: Its number.
+                                  description: The port number.
                                   minimum: 1
                                   maximum: 65535
                                 appProtocol:
                                   type: string
-                                  description: Its application protocol.
+                                  description: The port's application protocol.
                                   maxLength: 63
                               required:
                                 - protocol
@@ -603,7 +603,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: Its ready endpoints that the other cluster reaches.
+                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
                             maxItems: 2000
                             items:
                               type: object
@@ -611,7 +611,7 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in the cluster that makes the offer.
+                                  description: The Vpc in which these endpoints run, in the exporting cluster.
                                   maxLength: 63
                                 ports:
                                   type: array
@@ -623,23 +623,23 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: Its name, which joins a port of the Service with one of the endpoints.
+                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
                                         maxLength: 63
                                       protocol:
                                         type: string
-                                        description: Its transport protocol.
+                                        description: The port's transport protocol.
                                         enum:
                                           - TCP
                                           - UDP
                                           - SCTP
                                       port:
                                         type: integer
-                                        description: Its number.
+                                        description: The port number.
                                         minimum: 1
                                         maximum: 65535
                                       appProtocol:
                                         type: string
-                                        description: Its application protocol.
+                                        description: The port's application protocol.
                                         maxLength: 63
                                     required:
                                       - protocol
@@ -647,7 +647,7 @@ spec:
                                   x-kubernetes-list-type: atomic
                                 endpoints:
                                   type: array
-                                  description: The endpoints.
+                                  description: The pods behind the exported Service.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -655,11 +655,11 @@ spec:
                                     properties:
                                       address:
                                         type: string
-                                        description: The address.
+                                        description: The pod's IP address.
                                         maxLength: 39
                                       hostname:
                                         type: string
-                                        description: The name of the pod below a headless Service.
+                                        description: The pod's host name, which becomes a part of its DNS name if the Service is headless.
                                         maxLength: 63
                                     required:
                                       - address
@@ -679,7 +679,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: Its VpcPeerings with the other cluster.
+                      description: The publishing cluster's VpcPeerings with the other cluster.
                       maxItems: 64
                       items:
                         type: object
@@ -687,15 +687,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The Vpc in the cluster that makes the offer.
+                            description: The peered Vpc in the cluster that publishes this information.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The Vpc in the other cluster.
+                            description: The peered Vpc in the cluster that reads this information.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The ranges of vpc that peer may reach.
+                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -704,7 +704,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The ranges that vpc sends to peer.
+                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
                             maxItems: 16
                             items:
                               type: string
@@ -713,7 +713,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The largest packet that all pods of vpc can receive.
+                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
                             minimum: 576
                             maximum: 65535
                         required:

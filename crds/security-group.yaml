@@ -45,7 +45,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "Interfaces of pods that accept only the traffic that the rules allow. Rules of other groups can name the group, in any namespace. NetworkPolicies add to it: a packet passes if either allows it."
+          description: A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it.
           properties:
             apiVersion:
               type: string
@@ -61,7 +61,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: Selects pods of this namespace; an empty selector selects all, absent means none.
+                  description: Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
                   properties:
                     matchLabels:
                       type: object
@@ -134,7 +134,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
+                  description: Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
                   properties:
                     matchLabels:
                       type: object
@@ -194,7 +194,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 ingress:
                   type: array
-                  description: The connections that members accept. The default is none.
+                  description: The connections that the group's members accept. If omitted, the group allows no incoming connections.
                   maxItems: 32
                   items:
                     type: object
@@ -210,7 +210,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections. The default is everybody.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -219,7 +219,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup, whose members are the peers, if they are in the same Vpc or in a peered one.
+                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -299,7 +299,7 @@ spec:
                     - name
                 egress:
                   type: array
-                  description: "The connections that members may open: an empty list allows none, absent means that the group does not limit them."
+                  description: The connections that the group's members may open. An empty list allows none. If omitted, the group does not restrict outgoing connections.
                   maxItems: 32
                   items:
                     type: object
@@ -315,7 +315,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections. The default is everybody.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -324,7 +324,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup, whose members are the peers, if they are in the same Vpc or in a peered one.
+                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -414,7 +414,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -435,7 +435,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -468,7 +468,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string

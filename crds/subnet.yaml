@@ -95,7 +95,7 @@ spec:
               properties:
                 type:
                   type: string
-                  description: "Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies."
+                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
                   default: Overlay
                   enum:
                     - Overlay
@@ -114,11 +114,11 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 physical:
                   type: object
-                  description: Where the physical network of an External Subnet is; optional for type Unmanaged.
+                  description: The physical network and VLAN of the Subnet. The field is required for the type External, and optional for the type Unmanaged.
                   properties:
                     providerNetwork:
                       type: string
-                      description: The ProviderNetwork whose uplinks lead there.
+                      description: The ProviderNetwork that names the nodes' NICs on this physical network.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -147,19 +147,19 @@ spec:
                           message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address"
                     vlan:
                       type: integer
-                      description: The VLAN tag of the network on the uplinks. The default is untagged.
+                      description: The VLAN ID of the physical network. If omitted, packets are untagged.
                       minimum: 1
                       maximum: 4094
                   required:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended.
+                  description: The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family.
                   default: []
                   maxItems: 2
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -223,7 +223,7 @@ spec:
                   x-kubernetes-list-type: set
                 pools:
                   type: array
-                  description: Ranges of this Subnet for some of its pods; the other pods get addresses outside of all pools, and an address in two pools belongs to the first.
+                  description: Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
                   maxItems: 16
                   items:
                     type: object
@@ -239,7 +239,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -261,7 +261,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       namespaceSelector:
                         type: object
-                        description: The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
+                        description: Selects the namespaces whose pods get their addresses from this pool. The default is all namespaces that use the Subnet.
                         properties:
                           matchLabels:
                             type: object
@@ -396,7 +396,7 @@ spec:
                   maximum: 9216
                 default:
                   type: boolean
-                  description: Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
+                  description: Makes this a default Subnet, which gives addresses to the pods that no other Subnet selects. If there are several default Subnets, they must be in one Vpc and have different priorities.
                 namespaceSelector:
                   type: object
                   description: Selects the namespaces whose pods get their addresses from this Subnet. {} selects all namespaces. If omitted, no namespace is selected.
@@ -459,7 +459,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
+                  description: Limits the Subnet to the pods with these labels, within the namespaces that namespaceSelector selects. The default is all pods of these namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -519,19 +519,19 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: "The order among Subnets that serve one pod: the smaller number wins."
+                  description: If several Subnets select a pod, the Subnet with the smallest priority comes first.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 allowedNamespaces:
                   type: object
-                  description: Which namespaces may name this Subnet in an IP of their own.
+                  description: Which namespaces may request addresses of this Subnet explicitly, by naming it in an IP object or a NetworkAttachment.
                   default:
                     from: Served
                   properties:
                     from:
                       type: string
-                      description: Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace.
+                      description: Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -540,7 +540,7 @@ spec:
                         - None
                     selector:
                       type: object
-                      description: "The namespaces of from: Selector."
+                      description: Selects the permitted namespaces, if allowedNamespaces.from is Selector.
                       properties:
                         matchLabels:
                           type: object
@@ -605,7 +605,7 @@ spec:
                       message: "selector needs from: Selector: write from: Selector, or remove selector"
                 retain:
                   type: string
-                  description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
+                  description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                   default: Never
                   enum:
                     - Never
@@ -614,7 +614,7 @@ spec:
                     - StatefulSetsAndVirtualMachines
                 virtualIPs:
                   type: object
-                  description: Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
+                  description: Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
                   properties:
                     namespaceSelector:
                       type: object
@@ -684,12 +684,12 @@ spec:
                   properties:
                     addressesPerNamespace:
                       type: integer
-                      description: How many IPs one namespace may have here. The default is no limit.
+                      description: How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
                       minimum: 1
                       maximum: 1000000
                 qos:
                   type: object
-                  description: The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+                  description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
                   default:
                     marking: Allowed
                   properties:
@@ -707,7 +707,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits. The default is half a second at the full rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -729,7 +729,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits. The default is half a second at the full rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -739,7 +739,7 @@ spec:
                         - rate
                     marking:
                       type: string
-                      description: Whether QoSPolicies may set the DSCP field of packets of pods here.
+                      description: Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods.
                       default: Allowed
                       enum:
                         - Allowed
@@ -753,7 +753,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: "Distributed: each pod leaves by its own node; Centralized: through gateways; None: nothing leaves; Auto: Distributed where the Vpc has a nodeAttachment, else None."
+                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise.
                       default: Auto
                       enum:
                         - Auto
@@ -762,7 +762,7 @@ spec:
                         - None
                     gateways:
                       type: array
-                      description: "The Gateways of mode Centralized: those that are Ready with the smallest priority share the flows."
+                      description: The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
                       minItems: 1
                       maxItems: 4
                       items:
@@ -852,7 +852,7 @@ spec:
                         properties:
                           subnet:
                             type: string
-                            description: All addresses of this Subnet of the same Vpc.
+                            description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -860,7 +860,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           cidr:
                             type: string
-                            description: All addresses of this range.
+                            description: Allows connections from all addresses of this range.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -913,14 +913,14 @@ spec:
                       message: "allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom"
                 dhcp:
                   type: object
-                  description: Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+                  description: The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
                   default:
                     mode: Disabled
                     leaseSeconds: 3600
                   properties:
                     mode:
                       type: string
-                      description: Whether requests are answered.
+                      description: Whether the Subnet answers DHCP requests.
                       default: Disabled
                       enum:
                         - Enabled
@@ -933,7 +933,7 @@ spec:
                       maximum: 31536000
                     dnsServers:
                       type: array
-                      description: The DNS servers in the answer, the preferred first.
+                      description: The DNS servers that DHCP announces, in order of preference.
                       maxItems: 4
                       items:
                         type: string
@@ -963,7 +963,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     ntpServers:
                       type: array
-                      description: The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+                      description: The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
                       maxItems: 4
                       items:
                         type: string
@@ -980,7 +980,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 evpn:
                   type: object
-                  description: Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
                   properties:
                     vni:
                       type: integer
@@ -991,13 +991,13 @@ spec:
                     - vni
                 routerAdvertisements:
                   type: object
-                  description: IPv6 router advertisements; addresses always come from an IP, never from SLAAC.
+                  description: The IPv6 router advertisements that the Subnet sends. Subnetes always assigns the addresses itself, so pods and virtual machines can't use SLAAC.
                   default:
                     mode: Disabled
                   properties:
                     mode:
                       type: string
-                      description: "Stateful and Stateless: addresses and options come by DHCPv6, never by SLAAC; Disabled: no advertisements."
+                      description: With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements.
                       default: Disabled
                       enum:
                         - Disabled
@@ -1075,7 +1075,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -1096,7 +1096,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -1129,18 +1129,18 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 editedAt:
                   type: string
-                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
                   format: date-time
                 vni:
                   type: integer
-                  description: The VNI of spec.evpn, while it is in effect.
+                  description: The VXLAN network identifier from spec.evpn. The field is present only while EVPN is in effect for the Subnet.
                   minimum: 1
                   maximum: 16777215
                 logicalSwitch:
@@ -1149,7 +1149,7 @@ spec:
                   maxLength: 253
                 cidrs:
                   type: array
-                  description: The ranges in effect; they follow spec.cidrs as soon as nothing is in the way of a wider range.
+                  description: The ranges that the Subnet currently uses. If you widen spec.cidrs, this field changes only when the wider range overlaps no other network.
                   maxItems: 2
                   items:
                     type: string
@@ -1158,7 +1158,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 refusedCidrs:
                   type: array
-                  description: The wider ranges of the spec while they overlap something; the Subnet works on with cidrs.
+                  description: The ranges from spec.cidrs that can't take effect because they overlap another network. Meanwhile, the Subnet keeps using the ranges in status.cidrs.
                   maxItems: 2
                   items:
                     type: string
@@ -1167,7 +1167,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 earlierCidrs:
                   type: array
-                  description: Ranges that the Subnet has outgrown; their network and broadcast addresses are not assigned, because older pods still have that prefix length.
+                  description: The ranges that the Subnet had before it was widened. Subnetes does not assign their network and broadcast addresses, because older pods are still configured with these ranges.
                   maxItems: 160
                   items:
                     type: string
@@ -1193,7 +1193,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 mtu:
                   type: integer
-                  description: The MTU of pods' interfaces here.
+                  description: The MTU of the pods' interfaces in this Subnet.
                   minimum: 0
                 egress:
                   type: object
@@ -1201,14 +1201,14 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: The mode in effect.
+                      description: The egress mode that is in effect.
                       enum:
                         - Distributed
                         - Centralized
                         - None
                     gateways:
                       type: array
-                      description: The Gateways that carry it now.
+                      description: The Gateways that currently carry the Subnet's outgoing traffic.
                       maxItems: 4
                       items:
                         type: string
@@ -1217,21 +1217,21 @@ spec:
                       x-kubernetes-list-type: atomic
                 ipv4:
                   type: object
-                  description: The usage of the IPv4 range, without the addresses of pools.
+                  description: The numbers of used and free IPv4 addresses, not counting the addresses in spec.pools.
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -1240,21 +1240,21 @@ spec:
                       maxLength: 39
                 ipv6:
                   type: object
-                  description: The usage of the IPv6 range, without the addresses of pools.
+                  description: The numbers of used and free IPv6 addresses, not counting the addresses in spec.pools.
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -1279,21 +1279,21 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ipv4:
                         type: object
-                        description: The usage of its IPv4 addresses.
+                        description: The numbers of used and free IPv4 addresses in the pool.
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -1302,21 +1302,21 @@ spec:
                             maxLength: 39
                       ipv6:
                         type: object
-                        description: The usage of its IPv6 addresses.
+                        description: The numbers of used and free IPv6 addresses in the pool.
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -1328,19 +1328,19 @@ spec:
                   x-kubernetes-list-type: atomic
                 poolsUsed:
                   type: string
-                  description: Used and total addresses of the pools in one line, for example batch 20/20, db 3/10; of two families the one with fewer free addresses.
+                  description: The used and total addresses of each pool in one line, for example batch 20/20, db 3/10. For a dual-stack pool, the line shows the address family with fewer free addresses.
                   maxLength: 2048
                 namespaces:
                   type: object
-                  description: The namespaces that this Subnet serves.
+                  description: The namespaces whose pods get their addresses from this Subnet.
                   properties:
                     serving:
                       type: integer
-                      description: How many namespaces it serves.
+                      description: The number of namespaces whose pods get their addresses from this Subnet.
                       minimum: 0
                     shadowed:
                       type: array
-                      description: Namespaces that it selects but a Subnet of another Vpc serves.
+                      description: The namespaces that this Subnet selects, but whose pods use a Subnet of another Vpc that takes precedence.
                       maxItems: 16
                       items:
                         type: object
@@ -1348,11 +1348,11 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: The namespace.
+                            description: The name of the namespace.
                             maxLength: 63
                           by:
                             type: string
-                            description: The Subnet that serves it.
+                            description: The Subnet that the namespace's pods use instead.
                             maxLength: 63
                         required:
                           - namespace
@@ -1388,10 +1388,10 @@ spec:
               message: "the name has more than 63 characters or a dot, so no IP could name this Subnet: choose a short name of letters, digits and dashes, for example web"
             - rule: "!has(oldSelf.spec.vpc) || (has(self.spec.vpc) && self.spec.vpc == oldSelf.spec.vpc) || (has(oldSelf.spec.physical) && has(oldSelf.status) && !has(oldSelf.status.router) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.vpc
-              message: "can't be changed, because IPs hold addresses here: create another Subnet in the other Vpc"
+              message: "can't be changed, because pods may have addresses of this Subnet: create another Subnet in the other Vpc"
             - rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() >= oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() >= oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))"
               fieldPath: .spec.cidrs
-              message: "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods"
+              message: "can't be changed, because pods may have addresses of this Subnet, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods"
             - rule: self.spec.cidrs == oldSelf.spec.cidrs || !has(oldSelf.status) || !has(oldSelf.status.gateways) || has(oldSelf.status.cidrs)
               fieldPath: .spec.cidrs
               message: "can't be changed before the controller has written status.cidrs: finish the upgrade of Subnetes first"

@@ -67,7 +67,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+                  description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -76,7 +76,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                        description: A short name for the Subnet. The Subnet object is named NAMESPACE--CLAIM--NAME, from the VpcClaim's namespace, the VpcClaim's name and this name.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -86,7 +86,7 @@ spec:
                             message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                       podSelector:
                         type: object
-                        description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
+                        description: Selects the pods whose eth0 gets an address of this Subnet. If omitted, a pod uses the Subnet only if an IP object or a NetworkAttachment names the Subnet.
                         properties:
                           matchLabels:
                             type: object
@@ -146,7 +146,7 @@ spec:
                             x-kubernetes-list-type: atomic
                       priority:
                         type: integer
-                        description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
+                        description: If several Subnets select a pod, the pod gets the Subnet with the smallest priority. The default is 500.
                         format: int32
                         minimum: 0
                         maximum: 1000
@@ -163,7 +163,7 @@ spec:
                         maxItems: 2
                         items:
                           type: string
-                          description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                          description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: isCIDR(self)
@@ -183,14 +183,14 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
                         enum:
                           - Gateway
                           - Nodes
                           - None
                       allowFrom:
                         type: array
-                        description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
+                        description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
                         maxItems: 16
                         items:
                           type: string
@@ -212,7 +212,7 @@ spec:
                     - name
                 routes:
                   type: array
-                  description: Routes to pods or machines that forward, such as a VPN.
+                  description: Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
                   maxItems: 16
                   items:
                     type: object
@@ -228,7 +228,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       destination:
                         type: string
-                        description: The network behind the next hops.
+                        description: The destination range of the route.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -240,7 +240,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       nextHops:
                         type: array
-                        description: The routers that the packets go to.
+                        description: The addresses of the pods or virtual machines that forward the route's packets.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -271,7 +271,7 @@ spec:
                       message: "has two routes to one destination: write one with all next hops"
                 peers:
                   type: array
-                  description: The VpcClaims to peer with. A peering works while both claims name each other.
+                  description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
                   maxItems: 16
                   items:
                     type: object
@@ -279,7 +279,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: Its namespace.
+                        description: The namespace of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -287,7 +287,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: Its name.
+                        description: The name of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -295,7 +295,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                         maxLength: 160
                     required:
                       - namespace
@@ -306,11 +306,11 @@ spec:
                     - name
                 allocated:
                   type: object
-                  description: The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
+                  description: The ranges and addresses that the controller has allocated to this VpcClaim. They are in the spec so that backups include them. If you write values here yourself, the controller treats them as a request for these ranges and addresses.
                   properties:
                     subnets:
                       type: array
-                      description: The ranges of each Subnet.
+                      description: The address ranges that are allocated to each Subnet of the VpcClaim.
                       maxItems: 16
                       items:
                         type: object
@@ -318,7 +318,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the entry in subnets.
+                            description: The Subnet's short name, as in spec.subnets.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -326,12 +326,12 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           cidrs:
                             type: array
-                            description: One range of each family.
+                            description: The Subnet's ranges, at most one for IPv4 and one for IPv6.
                             minItems: 1
                             maxItems: 2
                             items:
                               type: string
-                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: isCIDR(self)
@@ -351,7 +351,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range. The default is the first one.
+                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -373,7 +373,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     addresses:
                       type: array
-                      description: The Gateway's addresses; a new Gateway gets them if they are free.
+                      description: The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
                       maxItems: 8
                       items:
                         type: string
@@ -390,7 +390,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peers:
                       type: array
-                      description: The identities to which consent was given.
+                      description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid.
                       maxItems: 16
                       items:
                         type: object
@@ -398,7 +398,7 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -406,7 +406,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -414,7 +414,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                             maxLength: 160
                         required:
                           - namespace
@@ -425,7 +425,7 @@ spec:
                         - name
                 exposedServices:
                   type: array
-                  description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                  description: The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
                   maxItems: 16
                   items:
                     type: string
@@ -438,7 +438,7 @@ spec:
                   x-kubernetes-list-type: set
                 sharedServices:
                   type: array
-                  description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                  description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
                   maxItems: 16
                   items:
                     type: string
@@ -455,7 +455,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -476,7 +476,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -509,14 +509,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 peers:
                   type: array
-                  description: The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+                  description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. This is a copy of spec.allocated.peers, because kubectl replace would erase that field.
                   maxItems: 16
                   items:
                     type: object
@@ -524,7 +524,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: Its namespace.
+                        description: The namespace of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -532,7 +532,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: Its name.
+                        description: The name of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -540,7 +540,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                         maxLength: 160
                     required:
                       - namespace
@@ -551,23 +551,23 @@ spec:
                     - name
                 class:
                   type: string
-                  description: The VpcClass.
+                  description: The VpcClass that provides the ranges and limits for this VpcClaim.
                   maxLength: 253
                 vpc:
                   type: string
-                  description: The name of the Vpc.
+                  description: The name of the Vpc that contains this VpcClaim's Subnets.
                   maxLength: 253
                 subnetsUsed:
                   type: string
-                  description: The Subnets of the namespace and its limit, for kubectl get.
+                  description: The number of Subnets that the namespace has claimed, and its quota of Subnets, as kubectl get shows them.
                   maxLength: 253
                 ranges:
                   type: string
-                  description: The first range and the number of the others, for kubectl get.
+                  description: "A summary of the VpcClaim's address ranges for kubectl get: the first range, and how many more there are."
                   maxLength: 253
                 subnets:
                   type: array
-                  description: The Subnets.
+                  description: The Subnets that the controller has created for this VpcClaim.
                   maxItems: 16
                   items:
                     type: object
@@ -575,15 +575,15 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The name of the entry.
+                        description: The Subnet's short name, as in spec.subnets.
                         maxLength: 253
                       subnet:
                         type: string
-                        description: The name for IPs and NetworkAttachments.
+                        description: The full name of the Subnet object. Use this name in IP objects and NetworkAttachments.
                         maxLength: 253
                       cidrs:
                         type: array
-                        description: Its ranges.
+                        description: The Subnet's address ranges.
                         maxItems: 2
                         items:
                           type: string
@@ -592,7 +592,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       gateways:
                         type: array
-                        description: The router's addresses.
+                        description: The addresses of the pods' default gateway in this Subnet.
                         maxItems: 2
                         items:
                           type: string
@@ -605,17 +605,17 @@ spec:
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -628,17 +628,17 @@ spec:
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -652,11 +652,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 externalSubnet:
                   type: string
-                  description: The External Subnet for floating addresses.
+                  description: The External Subnet from which the team can request floating IPs.
                   maxLength: 253
                 addresses:
                   type: array
-                  description: The addresses with which pods leave.
+                  description: The source addresses that external hosts see when the VpcClaim's pods connect to them.
                   maxItems: 8
                   items:
                     type: string
@@ -669,19 +669,19 @@ spec:
                   properties:
                     claims:
                       type: integer
-                      description: VpcClaims.
+                      description: The maximum number of VpcClaims in a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     subnets:
                       type: integer
-                      description: Subnets of all its claims.
+                      description: The maximum number of Subnets, over all VpcClaims of a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     ipv4Addresses:
                       type: integer
-                      description: The sum of the sizes of their IPv4 ranges.
+                      description: The maximum total size of the IPv4 ranges of a namespace's Subnets, as a number of addresses.
                       format: int32
                       minimum: 0
                       maximum: 16777216
@@ -697,15 +697,15 @@ spec:
                     - ipv4Addresses
                 granted:
                   type: object
-                  description: What was accepted last; it stays in force while an edit is refused.
+                  description: The last version of the spec that the controller accepted. If the controller rejects a later edit, this version stays in effect.
                   properties:
                     class:
                       type: string
-                      description: The VpcClass.
+                      description: The VpcClass that provides the ranges and limits for this VpcClaim.
                       maxLength: 253
                     ranges:
                       type: array
-                      description: The ranges of each Subnet.
+                      description: The address ranges that are allocated to each Subnet of the VpcClaim.
                       maxItems: 16
                       items:
                         type: object
@@ -713,7 +713,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the entry in subnets.
+                            description: The Subnet's short name, as in spec.subnets.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -721,12 +721,12 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           cidrs:
                             type: array
-                            description: One range of each family.
+                            description: The Subnet's ranges, at most one for IPv4 and one for IPv6.
                             minItems: 1
                             maxItems: 2
                             items:
                               type: string
-                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: isCIDR(self)
@@ -746,7 +746,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range. The default is the first one.
+                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -768,7 +768,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+                      description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -777,7 +777,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                            description: A short name for the Subnet. The Subnet object is named NAMESPACE--CLAIM--NAME, from the VpcClaim's namespace, the VpcClaim's name and this name.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -787,7 +787,7 @@ spec:
                                 message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                           podSelector:
                             type: object
-                            description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
+                            description: Selects the pods whose eth0 gets an address of this Subnet. If omitted, a pod uses the Subnet only if an IP object or a NetworkAttachment names the Subnet.
                             properties:
                               matchLabels:
                                 type: object
@@ -847,7 +847,7 @@ spec:
                                 x-kubernetes-list-type: atomic
                           priority:
                             type: integer
-                            description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
+                            description: If several Subnets select a pod, the pod gets the Subnet with the smallest priority. The default is 500.
                             format: int32
                             minimum: 0
                             maximum: 1000
@@ -864,7 +864,7 @@ spec:
                             maxItems: 2
                             items:
                               type: string
-                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: isCIDR(self)
@@ -884,14 +884,14 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
                             enum:
                               - Gateway
                               - Nodes
                               - None
                           allowFrom:
                             type: array
-                            description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
+                            description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
                             maxItems: 16
                             items:
                               type: string
@@ -913,7 +913,7 @@ spec:
                         - name
                     routes:
                       type: array
-                      description: Routes to pods or machines that forward, such as a VPN.
+                      description: Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
                       maxItems: 16
                       items:
                         type: object
@@ -929,7 +929,7 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           destination:
                             type: string
-                            description: The network behind the next hops.
+                            description: The destination range of the route.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -941,7 +941,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           nextHops:
                             type: array
-                            description: The routers that the packets go to.
+                            description: The addresses of the pods or virtual machines that forward the route's packets.
                             minItems: 1
                             maxItems: 8
                             items:
@@ -972,7 +972,7 @@ spec:
                           message: "has two routes to one destination: write one with all next hops"
                     peers:
                       type: array
-                      description: The VpcClaims to peer with. A peering works while both claims name each other.
+                      description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
                       maxItems: 16
                       items:
                         type: object
@@ -980,7 +980,7 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -988,7 +988,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -996,7 +996,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                             maxLength: 160
                         required:
                           - namespace
@@ -1007,7 +1007,7 @@ spec:
                         - name
                     exposedServices:
                       type: array
-                      description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                      description: The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
                       maxItems: 16
                       items:
                         type: string
@@ -1020,7 +1020,7 @@ spec:
                       x-kubernetes-list-type: set
                     sharedServices:
                       type: array
-                      description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                      description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
                       maxItems: 16
                       items:
                         type: string

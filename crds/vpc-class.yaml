@@ -41,7 +41,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class.
+          description: A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass.
           properties:
             apiVersion:
               type: string
@@ -57,7 +57,7 @@ spec:
               properties:
                 ranges:
                   type: array
-                  description: The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
+                  description: The address space from which teams' Subnets get their ranges automatically. If the list has both IPv4 and IPv6 entries, each Subnet gets one range of each family.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -66,7 +66,7 @@ spec:
                     properties:
                       cidr:
                         type: string
-                        description: The network that is divided.
+                        description: The network from which the ranges of Subnets are allocated.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -82,7 +82,7 @@ spec:
                             message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
                       prefixLength:
                         type: integer
-                        description: The size of an automatic range.
+                        description: The prefix length of each range that is allocated to a Subnet.
                         format: int32
                         minimum: 8
                         maximum: 120
@@ -96,7 +96,7 @@ spec:
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))
-                      message: "has two sizes for one family: write the same prefixLength in both"
+                      message: "has two entries of one address family with different prefix lengths: write the same prefixLength in both"
                 ownRanges:
                   type: array
                   description: The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
@@ -121,19 +121,19 @@ spec:
                   properties:
                     claims:
                       type: integer
-                      description: VpcClaims.
+                      description: The maximum number of VpcClaims in a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     subnets:
                       type: integer
-                      description: Subnets of all its claims.
+                      description: The maximum number of Subnets, over all VpcClaims of a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     ipv4Addresses:
                       type: integer
-                      description: The sum of the sizes of their IPv4 ranges.
+                      description: The maximum total size of the IPv4 ranges of a namespace's Subnets, as a number of addresses.
                       format: int32
                       minimum: 0
                       maximum: 16777216
@@ -149,11 +149,11 @@ spec:
                     - ipv4Addresses
                 vpc:
                   type: object
-                  description: Fields that are copied into each Vpc.
+                  description: Settings for the Vpc that the controller creates for each VpcClaim.
                   properties:
                     clusterServices:
                       type: array
-                      description: The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
+                      description: The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
                       maxItems: 16
                       items:
                         type: object
@@ -184,7 +184,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                      description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -202,17 +202,17 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
                       format: int32
                       minimum: 1
                       maximum: 1048576
                 subnet:
                   type: object
-                  description: Fields that are copied into each Subnet.
+                  description: Settings for every Subnet that the controller creates for a VpcClaim.
                   properties:
                     qos:
                       type: object
-                      description: The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+                      description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
                       default:
                         marking: Allowed
                       properties:
@@ -230,7 +230,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits. The default is half a second at the full rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -252,7 +252,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits. The default is half a second at the full rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -262,21 +262,21 @@ spec:
                             - rate
                         marking:
                           type: string
-                          description: Whether QoSPolicies may set the DSCP field of packets of pods here.
+                          description: Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods.
                           default: Allowed
                           enum:
                             - Allowed
                             - Denied
                     dhcp:
                       type: object
-                      description: Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+                      description: The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
                       default:
                         mode: Disabled
                         leaseSeconds: 3600
                       properties:
                         mode:
                           type: string
-                          description: Whether requests are answered.
+                          description: Whether the Subnet answers DHCP requests.
                           default: Disabled
                           enum:
                             - Enabled
@@ -289,7 +289,7 @@ spec:
                           maximum: 31536000
                         dnsServers:
                           type: array
-                          description: The DNS servers in the answer, the preferred first.
+                          description: The DNS servers that DHCP announces, in order of preference.
                           maxItems: 4
                           items:
                             type: string
@@ -319,7 +319,7 @@ spec:
                           x-kubernetes-list-type: atomic
                         ntpServers:
                           type: array
-                          description: The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+                          description: The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
                           maxItems: 4
                           items:
                             type: string
@@ -336,7 +336,7 @@ spec:
                           x-kubernetes-list-type: atomic
                     retain:
                       type: string
-                      description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
+                      description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                       default: Never
                       enum:
                         - Never
@@ -354,16 +354,16 @@ spec:
                       properties:
                         addressesPerNamespace:
                           type: integer
-                          description: How many IPs one namespace may have here. The default is no limit.
+                          description: How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
                           minimum: 1
                           maximum: 1000000
                 gateway:
                   type: object
-                  description: Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
+                  description: Settings for the NAT gateway that the controller creates for each VpcClaim. If omitted, VpcClaims get no Gateway.
                   properties:
                     external:
                       type: object
-                      description: The outside of each Gateway.
+                      description: How each VpcClaim's Gateway connects to the outside.
                       properties:
                         subnet:
                           type: string
@@ -375,19 +375,19 @@ spec:
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                         nodeAddress:
                           type: boolean
-                          description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                          description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
                       x-kubernetes-validations:
                         - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                           message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
-                      description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+                      description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
                       default:
                         replicas: 2
                       properties:
                         nodeSelector:
                           type: object
-                          description: Selects nodes by their labels. The default is all.
+                          description: Selects the candidate nodes by their labels. The default is all nodes.
                           properties:
                             matchLabels:
                               type: object
@@ -447,13 +447,13 @@ spec:
                               x-kubernetes-list-type: atomic
                         replicas:
                           type: integer
-                          description: The number of nodes that can carry the traffic, the active one included.
+                          description: The number of nodes that run the Gateway. One of them is active, and the others are standbys.
                           default: 2
                           minimum: 1
                           maximum: 5
                         preferredNodes:
                           type: array
-                          description: The preferred nodes, the most preferred first.
+                          description: The nodes to use if possible, in order of preference.
                           maxItems: 5
                           items:
                             type: string
@@ -469,21 +469,21 @@ spec:
                               message: "holds a node twice: write each once"
                         failback:
                           type: string
-                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
+                          description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
                           enum:
                             - Always
                             - Never
                     qos:
                       type: object
-                      description: Rates for the traffic with the outside. The default is no limit.
+                      description: Rate limits for traffic to and from external networks. The default is no limit.
                       properties:
                         ingress:
                           type: object
-                          description: The limit for what comes from outside.
+                          description: The rate limit for incoming traffic from external networks.
                           properties:
                             rate:
                               type: string
-                              description: Bits per second.
+                              description: The maximum rate, in bits per second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -491,7 +491,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once. The default is half a second of the rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -501,11 +501,11 @@ spec:
                             - rate
                         egress:
                           type: object
-                          description: The limit for what leaves.
+                          description: The rate limit for outgoing traffic to external networks.
                           properties:
                             rate:
                               type: string
-                              description: Bits per second.
+                              description: The maximum rate, in bits per second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -513,7 +513,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once. The default is half a second of the rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -529,7 +529,7 @@ spec:
                       message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
                 sharedVpc:
                   type: string
-                  description: A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
+                  description: An existing Vpc in which the controller creates the Subnets of all VpcClaims of this class. The Subnets of different VpcClaims are still isolated from each other. If omitted, each VpcClaim gets its own Vpc.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -537,7 +537,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: Who else may open connections into the Subnets in a shared Vpc.
+                  description: "With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself."
                   maxItems: 16
                   items:
                     type: object
@@ -545,7 +545,7 @@ spec:
                     properties:
                       subnet:
                         type: string
-                        description: All addresses of this Subnet of the same Vpc.
+                        description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -553,7 +553,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       cidr:
                         type: string
-                        description: All addresses of this range.
+                        description: Allows connections from all addresses of this range.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -603,23 +603,23 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
+                  description: Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
                   enum:
                     - All
                     - Additional
                 grants:
                   type: object
-                  description: What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+                  description: Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
                   properties:
                     nodeEgress:
                       type: boolean
-                      description: "Lets the Subnets of a claim use egress: Nodes."
+                      description: "Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet."
                     exposedServices:
                       type: boolean
                       description: Lets a claim expose Services of its namespace at their NodePorts.
                     sharedServices:
                       type: object
-                      description: Lets a claim share Services of its namespace with these clients.
+                      description: Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
                       properties:
                         namespaceSelector:
                           type: object
@@ -708,7 +708,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -729,7 +729,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -762,13 +762,13 @@ spec:
                   minimum: -1
                 claims:
                   type: integer
-                  description: The number of granted claims.
+                  description: The number of VpcClaims that have received a network from this class.
                   format: int32
                   minimum: 0
                   maximum: 1000000
                 released:
                   type: array
-                  description: The ranges of the claims that were deleted last; they are given out after all others.
+                  description: The ranges of recently deleted VpcClaims. The controller reuses them only when no other range is free.
                   maxItems: 128
                   items:
                     type: string

@@ -54,7 +54,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "Connects two Vpcs, of one cluster or of two: their pods reach each other."
+          description: Connects two Vpcs, so that their pods can reach each other. The Vpcs can be in the same cluster or in two clusters.
           properties:
             apiVersion:
               type: string
@@ -100,7 +100,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 cidrs:
                   type: array
-                  description: The ranges of vpc that peer can reach, by default all Subnets of vpc.
+                  description: The ranges of the first Vpc (spec.vpc) that the second Vpc can reach. The default is all Subnets of the first Vpc.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -118,7 +118,7 @@ spec:
                   x-kubernetes-list-type: set
                 peerCidrs:
                   type: array
-                  description: The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
+                  description: The ranges of the second Vpc (spec.peer) that the first Vpc can reach. The default is all Subnets of the second Vpc. The field is required if the second Vpc is in another cluster.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -155,7 +155,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -176,7 +176,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -209,12 +209,12 @@ spec:
                   minimum: -1
                 link:
                   type: integer
-                  description: The permanent number of the link between the two routers, from which the addresses of that link follow.
+                  description: An internal number that identifies the connection between the two Vpcs' routers in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
                   minimum: 0
                   maximum: 1023
                 cidrs:
                   type: array
-                  description: The ranges of vpc that peer can reach now.
+                  description: The ranges of the first Vpc (spec.vpc) that the second Vpc can currently reach.
                   maxItems: 4096
                   items:
                     type: string
@@ -222,7 +222,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 peerCidrs:
                   type: array
-                  description: The ranges of peer that vpc can reach now.
+                  description: The ranges of the second Vpc (spec.peer) that the first Vpc can currently reach.
                   maxItems: 4096
                   items:
                     type: string
@@ -230,20 +230,20 @@ spec:
                   x-kubernetes-list-type: atomic
                 activeNode:
                   type: string
-                  description: The border node that carries the traffic to the other cluster now.
+                  description: The node that currently carries the traffic to the other cluster.
                   maxLength: 253
                 tunnel:
                   type: object
-                  description: The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+                  description: The settings from which the agents create the tunnels to the other cluster. The field is absent until both clusters have a matching VpcPeering.
                   properties:
                     key:
                       type: integer
-                      description: The Geneve VNI, which follows from the names of both clusters and both Vpcs.
+                      description: The tunnels' Geneve VNI, which is derived from the names of both clusters and both Vpcs.
                       minimum: 1
                       maximum: 16777215
                     mtu:
                       type: integer
-                      description: The largest packet of a pod that passes.
+                      description: The size of the largest packet that a pod can send to the other cluster.
                       minimum: 576
                       maximum: 65535
                     encrypted:
@@ -251,7 +251,7 @@ spec:
                       description: True if the tunnels run inside WireGuard.
                     nodes:
                       type: array
-                      description: The border nodes of this cluster, in the order in which they take over.
+                      description: The nodes of this cluster that can carry the peering's traffic, in their order for failover.
                       maxItems: 5
                       items:
                         type: object
@@ -259,18 +259,18 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The node.
+                            description: The name of the node.
                             maxLength: 253
                           innerAddress:
                             type: string
-                            description: Its address inside WireGuard.
+                            description: The node's IP address inside the WireGuard tunnel.
                             maxLength: 15
                         required:
                           - name
                       x-kubernetes-list-type: atomic
                     remotes:
                       type: array
-                      description: The border nodes of the other cluster.
+                      description: The nodes of the other cluster that can carry the peering's traffic.
                       maxItems: 5
                       items:
                         type: object
@@ -278,15 +278,15 @@ spec:
                         properties:
                           address:
                             type: string
-                            description: The address at which it is reached.
+                            description: The address at which this cluster reaches the remote node.
                             maxLength: 39
                           innerAddress:
                             type: string
-                            description: Its address inside WireGuard.
+                            description: The node's IP address inside the WireGuard tunnel.
                             maxLength: 15
                           publicKey:
                             type: string
-                            description: Its public key of WireGuard, in Base64.
+                            description: The node's WireGuard public key, in Base64.
                             maxLength: 44
                         required:
                           - address

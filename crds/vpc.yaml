@@ -71,7 +71,7 @@ spec:
               properties:
                 nodeAttachment:
                   type: object
-                  description: Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
+                  description: Connects every node to this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and nodes have no route into it.
                   properties:
                     cidrs:
                       type: array
@@ -80,7 +80,7 @@ spec:
                       maxItems: 2
                       items:
                         type: string
-                        description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                        description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -108,7 +108,7 @@ spec:
                           message: "is not a name for a node's interface: write ovn and a number, for example ovn0"
                 staticRoutes:
                   type: array
-                  description: Routes of the Vpc's router, by destination or by source; several next hops share the flows.
+                  description: Static routes of the Vpc's router, which match packets by their destination or source address. If a route has several next hops, connections are spread over them (ECMP).
                   maxItems: 64
                   items:
                     type: object
@@ -136,7 +136,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
+                        description: Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -148,7 +148,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       nextHops:
                         type: array
-                        description: The routers that the packets go to.
+                        description: The addresses of the routers to which matching packets are sent.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -166,7 +166,7 @@ spec:
                         x-kubernetes-list-type: set
                       blackhole:
                         type: boolean
-                        description: Drops the packets.
+                        description: Drops the packets that match this route.
                       forwarding:
                         type: boolean
                         description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created."
@@ -194,7 +194,7 @@ spec:
                       message: "holds two routes with the same source: write one route with all its nextHops"
                 policyRoutes:
                   type: array
-                  description: Policies that the router applies before its routes; the smallest priority that matches wins.
+                  description: Rules for policy-based routing, which take precedence over the Vpc's routes. If several rules match a packet, the rule with the smallest priority applies.
                   maxItems: 64
                   items:
                     type: object
@@ -292,7 +292,7 @@ spec:
                           - Reroute
                       nextHops:
                         type: array
-                        description: The routers that Reroute sends the packet to.
+                        description: The routers to which matching packets are sent, if the action is Reroute.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -364,7 +364,7 @@ spec:
                     - name
                 servicesForNodes:
                   type: array
-                  description: Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
+                  description: Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -401,7 +401,7 @@ spec:
                     - Joined
                 exposedServices:
                   type: array
-                  description: Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+                  description: Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
                   maxItems: 64
                   items:
                     type: object
@@ -432,7 +432,7 @@ spec:
                     - name
                 sharedServices:
                   type: array
-                  description: Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+                  description: Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -524,7 +524,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                  description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -542,7 +542,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -552,7 +552,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -573,7 +573,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -606,7 +606,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -617,20 +617,20 @@ spec:
                   maxLength: 253
                 subnets:
                   type: integer
-                  description: How many Subnets name this Vpc.
+                  description: The number of Subnets in this Vpc.
                   minimum: 0
                 gateways:
                   type: integer
-                  description: How many Gateways name this Vpc.
+                  description: The number of Gateways of this Vpc.
                   minimum: 0
                 link:
                   type: integer
-                  description: The permanent number in the names of the interfaces that connect this Vpc to a node, such as vpclink12.
+                  description: An internal number of this Vpc that never changes. It appears in the names of the Vpc's network interfaces on the nodes, such as vpclink12.
                   minimum: 0
                   maximum: 4095
                 attachedNodes:
                   type: integer
-                  description: How many nodes have a port in this Vpc.
+                  description: The number of nodes that are connected to this Vpc through its nodeAttachment.
                   minimum: 0
                 clusterServices:
                   type: array
@@ -642,7 +642,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 servicesForNodes:
                   type: array
-                  description: The Services of spec.servicesForNodes that are offered to the nodes now, each as namespace/name.
+                  description: The Services from spec.servicesForNodes that nodes can currently reach, each as namespace/name.
                   maxItems: 16
                   items:
                     type: string
@@ -650,12 +650,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceLink:
                   type: integer
-                  description: The number in the names of the interfaces through which a node reaches these Services.
+                  description: An internal number that appears in the names of the network interfaces through which nodes reach this Vpc's Services.
                   minimum: 0
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: The part of joinCidrs that nodes use for the SNAT of external clients. It is present only if policyEnforcement is Strict.
+                  description: The source addresses that pods see when a node forwards an external client with SNAT, as for a NodePort. These ranges are a part of status.joinCidrs. The field is present only if the NetworkConfig's policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string
@@ -687,7 +687,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeGateways:
                   type: array
-                  description: The Gateways of this Vpc with external.nodeAddress, from which the agents learn which nodes must connect them.
+                  description: The Gateways of this Vpc that use their node's address (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
                   maxItems: 4096
                   items:
                     type: object
@@ -699,7 +699,7 @@ spec:
                         maxLength: 63
                       link:
                         type: integer
-                        description: The permanent number in the names of its interfaces on a node.
+                        description: An internal number that never changes, and appears in the names of the Gateway's network interfaces on a node.
                         minimum: 0
                         maximum: 4095
                       nodes:

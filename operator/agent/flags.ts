@@ -17,7 +17,7 @@ export const agentFlags = {
     plugin: {
       type: 'string',
       value: 'FILE',
-      meaning: 'CNI plugin to install into --cni-bin-dir',
+      meaning: 'executable of the CNI plugin, which the agent copies into --cni-bin-dir',
       absent: 'none is installed',
     },
     southbound: {
@@ -35,14 +35,16 @@ export const agentFlags = {
     'node-root': {
       type: 'string',
       value: 'FOLDER',
-      meaning: "root of the node's own files, where the agent finds the kubelet's folder and /sys for devices of pods",
+      meaning:
+        "path at which the agent sees the node's root file system; the agent needs the kubelet's folder and /sys there to give pods SR-IOV and vhost-user interfaces",
       absent: '/proc/1/root',
     },
     'probe-interval': {
       type: 'string',
       value: 'SECONDS',
       default: '15',
-      meaning: 'time between two probes of other nodes through the overlay; 0 sends none',
+      meaning:
+        'time between the test packets with which the agent checks its tunnels to other nodes; 0 turns the check off',
     },
     'health-address': {
       type: 'string',

@@ -7,23 +7,23 @@ export function lineMetrics(registry: Registry): LineObserver {
   const registers = [registry];
   const transactions = new Counter({
     name: 'subnetes_line_transactions_total',
-    help: 'Transactions that changed the database',
+    help: 'Transactions with which the agent changed the Open vSwitch database',
     registers,
   });
   const changes = new Counter({
     name: 'subnetes_line_changes_total',
-    help: 'Changes of rows and elements in those transactions',
+    help: 'Changes that the agent wrote to the Open vSwitch database',
     registers,
   });
   const seconds = new Histogram({
     name: 'subnetes_line_commit_seconds',
-    help: 'Time of one commit, from the first transaction to the last reply',
+    help: 'Time to write one batch of changes to the Open vSwitch database',
     buckets: [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 2],
     registers,
   });
   const heals = new Counter({
     name: 'subnetes_line_heals_total',
-    help: 'Changes that reverted what another program had changed',
+    help: 'Changes that other programs made to the Open vSwitch database, and that the agent reverted',
     registers,
   });
   return {

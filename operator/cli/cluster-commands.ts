@@ -32,7 +32,10 @@ const image = ['--image <name>', "image with Node.js for the command's own pods 
 export function addClusterCommands({ command, run, runTidily, timeout, seconds, port }: CommandTools): void {
   command('trace', 'trace a packet through OVN and show what allows or drops it; exits with 1 if it does not arrive')
     .argument('<from>', 'sender: a pod (web-0, shop/web-0), deploy/web, vm/db, node/n1, or an address')
-    .argument('<to>', 'receiver: the same, svc/db, or a host as curl takes it (db.shop:80, https://example.com)')
+    .argument(
+      '<to>',
+      'receiver: any form that a sender can have, a Service (svc/db), or a host as curl takes it (db.shop:80, https://example.com)',
+    )
     .argument('[port]', "5432, udp/53, the name of a port, or icmp (default: the receiver's first port)")
     .option(...namespace)
     .option('-6, --ipv6', 'use IPv6 if both ends are dual-stack')
@@ -54,7 +57,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       'show the connections of this past period and exit; the flow history must be enabled',
       seconds,
     )
-    .option('-f, --follow', 'continue with new connections after the history')
+    .option('-f, --follow', 'with --since, keep showing new connections after the past ones')
     .option('--for <time>', 'watch for this time (default: until you press Ctrl+C)', seconds)
     .option('--summary', 'print one table by workload at the end, and no line for each connection')
     .argument('[machine]', 'show only connections to or from this virtual machine: vm/db')

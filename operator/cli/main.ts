@@ -123,7 +123,7 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   .option('--encryption', 'encrypt the tunnels between the nodes with WireGuard')
   .option('--no-encryption', 'turn the encryption of the tunnels off')
   .option('--api-server <host:port>', 'direct address of the API server (default: detected)')
-  .option('--registry <host/path>', 'registry from which nodes pull both images')
+  .option('--registry <host/path>', 'registry from which nodes pull the images of Subnetes and OVN')
   .option('--image <name>', 'image of controller and agent; takes precedence over --registry')
   .option('--image-pull-secret <names>', 'Secrets in subnetes-system with which nodes log in at the registry', list)
   .addOption(
@@ -138,10 +138,14 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
       `version of the bundled OVN; there is no way back to an older one (default: the installed one, else ${newInstallationOvnVersion})`,
     ).choices(ovnVersions),
   )
-  .option('--database-nodes <names>', 'one node or three that hold the bundled OVN databases while they exist', list)
+  .option(
+    '--database-nodes <names>',
+    'pin the OVN databases to one or three nodes, for as long as these nodes are in the cluster',
+    list,
+  )
   .option(
     '--database-selector <labels>',
-    'nodes that may hold the bundled OVN databases, as key or key=value (default: those of the control plane, else all)',
+    'label of the nodes that may run the OVN databases, as key or key=value (default: those of the control plane, else all)',
   )
   .addOption(
     new Option(
@@ -157,7 +161,7 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   .option('--tls-secret <name>', 'Secret with ca.crt, tls.crt and tls.key, instead of the three files')
   .option(
     '--insecure-ovsdb-tcp',
-    'allow tcp: endpoints beyond loopback; any client that reaches the database controls the network',
+    'allow unencrypted (tcp:) connections to OVN databases on other hosts; any client that reaches the database controls the network',
   )
   .option(
     '--cni-bin-dir <folder>',
@@ -175,14 +179,21 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
     '--prometheus-operator',
     'create a PodMonitor and the alerts for Prometheus Operator; needs --metrics-address',
   )
-  .option('--lease-duration <seconds>', 'a standby controller takes over after this time (default: 15)', Number)
+  .option(
+    '--lease-duration <seconds>',
+    'a standby controller takes over if the leader has not renewed its Lease for this time (default: 15)',
+    Number,
+  )
   .option(
     '--renew-deadline <seconds>',
-    "a leader that can't renew its Lease for this time pauses (default: 10)",
+    "the leading controller stops writing if it can't renew its Lease for this time (default: 10)",
     Number,
   )
   .option('--retry-period <seconds>', 'time between renewals of the Lease (default: 2)', Number)
-  .option('--from-flannel', 'install beside a running Flannel, which keeps each node until "subnetes move" moves it')
+  .option(
+    '--from-flannel',
+    'install beside a running Flannel; each node keeps using Flannel until "subnetes move" moves it',
+  )
   .option('--dry-run', 'print the objects as YAML and change nothing')
   .option('--skip-pod-test', 'do not start test pods at the end')
   .option('--force', 'install even if a check fails')
@@ -233,9 +244,9 @@ program
 command('plan', 'show what kubectl apply would do to resources, pods and OVN; exits with 2 if anything changes')
   .argument('<path...>', 'files, folders, or - for standard input')
   .option('--against <path...>', 'compare with these files or folders instead of the cluster')
-  .option('--delete', 'plan kubectl delete instead')
+  .option('--delete', 'show the effect of kubectl delete instead of kubectl apply')
   .option('-n, --namespace <name>', 'namespace of objects without one (default: that of the context)')
-  .option('--server-side', 'plan kubectl apply --server-side (default: as kubectl applied each object last)')
+  .option('--server-side', 'plan kubectl apply --server-side (default: the mode in which each object was last applied)')
   .option('--field-manager <name>', 'plan a server-side apply by this manager, such as helm (default: kubectl)')
   .option('--force-conflicts', 'plan a server-side apply that takes over the fields of other managers')
   .addOption(
@@ -260,7 +271,7 @@ command('plan', 'show what kubectl apply would do to resources, pods and OVN; ex
     })(flags),
   );
 
-command('suggest', 'write NetworkPolicies that allow the connections that a namespace makes and gets')
+command('suggest', 'write NetworkPolicies that allow the connections that were observed to and from a namespace')
   .option('-n, --namespace <name>', 'namespace to write policies for (default: that of the context)')
   .addOption(
     new Option('--watch <time>', 'how long to watch; Ctrl+C ends that early').argParser(seconds).default(60, '1m'),
@@ -286,10 +297,14 @@ program
   .addOption(new Option('-o, --output <format>', 'format of the result').choices(formats).default('text'))
   .option('-n, --namespace <name>', 'namespace of objects without one (default: default)')
   .option('--api-servers <addresses>', 'addresses or networks of the API servers (default: from the files)', list)
-  .option('--pod-cidrs <ranges>', "ranges of pods, which Cilium's networks never mean (default: from the files)", list)
+  .option(
+    '--pod-cidrs <ranges>',
+    "address ranges of pods; needed because Cilium's CIDR rules never match pods (default: from the files)",
+    list,
+  )
   .option(
     '--join-cidrs <ranges>',
-    'join network, from which nodes reach pods (default: that of a new installation)',
+    'internal ranges from which nodes connect to pods in Subnetes (default: that of a new installation)',
     list,
   )
   .option('--cluster-name <name>', "this cluster's name in Cilium (default: from the files, else default)")
@@ -308,13 +323,16 @@ command('ipam', 'show address usage, owners, duplicates and leaks; exits with 1 
   .argument('[search]', 'an address, a Subnet or a pod')
   .option(
     '-n, --namespace <name>',
-    'namespace to show, if you may not read all addresses (default: that of the context)',
+    'namespace to show, if you lack permission to list the addresses of all namespaces (default: that of the context)',
   )
   .action(async (search: string | undefined, flags: IpamFlags) =>
     run<IpamFlags>(async (all) => (await import('./commands/ipam.ts')).ipam(search, all))(flags),
   );
 
-command('decisions', 'map the numbers in exported policy decisions to policies; exits with 1 if a number is unknown')
+command(
+  'decisions',
+  'translate the policy IDs in exported IPFIX records into policy names; exits with 1 if a number is unknown',
+)
   .argument('[number...]', 'observationPointId of a record (default: list all policies)')
   .option('-n, --namespace <name>', 'namespace to search, if you may not read the policies of all namespaces')
   .action(async (numbers: readonly string[], flags: DecisionsFlags) =>
@@ -329,7 +347,7 @@ command('topology', 'draw a diagram of the network in your browser, with egress 
   .addOption(new Option('--watch', 'watch connections, and show who talks to whom').conflicts('flows'))
   .option(
     '-n, --namespace <name>',
-    'namespace whose connections --watch shows (default: all), and of objects without one',
+    'namespace whose connections --watch shows (default: all); also used for manifests that have no namespace',
   )
   .option('--port <number>', 'port on 127.0.0.1; 0 chooses a free one', port, 0)
   .action(async (paths: readonly string[], flags: TopologyFlags) =>

@@ -18,14 +18,14 @@ export const controllerFlags = {
       type: 'string',
       value: 'SECONDS',
       default: '15',
-      meaning: 'a standby takes over after this time without a renewal of the Lease',
+      meaning: 'a standby controller takes over if the leader has not renewed its Lease for this time',
     },
     'renew-deadline': {
       type: 'string',
       value: 'SECONDS',
       default: '10',
       meaning:
-        "a leader that can't renew for this time stops writing; it resumes when it can renew, and exits if another has taken over",
+        "the leader stops writing if it can't renew its Lease for this time; it resumes after a renewal, or exits if another controller has become the leader",
     },
     'retry-period': { type: 'string', value: 'SECONDS', default: '2', meaning: 'time between renewals of the Lease' },
     'health-address': {

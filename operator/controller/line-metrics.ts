@@ -8,33 +8,37 @@ export function lineMetrics(registry: Registry, log: Log): LineObserver {
   const registers = [registry];
   const transactions = new Counter({
     name: 'subnetes_line_transactions_total',
-    help: 'Transactions that changed rows',
+    help: 'Transactions with which the controller changed OVN_Northbound',
     registers,
   });
   const changes = new Counter({
     name: 'subnetes_line_changes_total',
-    help: 'Changes of rows and elements by table and kind',
+    help: 'Changes that the controller wrote to OVN_Northbound, by table and kind of change',
     labelNames: ['table', 'kind'],
     registers,
   });
   const heals = new Counter({
     name: 'subnetes_line_heals_total',
-    help: 'Changes by other clients to rows of Subnetes that were reverted',
+    help: 'Changes that other programs made to the rows of Subnetes in OVN_Northbound, and that the controller reverted',
     labelNames: ['table'],
     registers,
   });
   const failures = new Counter({
     name: 'subnetes_line_failures_total',
-    help: 'Translations that failed, and changes that the database refused',
+    help: 'Failures to compute the OVN configuration of an object, and changes that OVN_Northbound refused',
     registers,
   });
   const seconds = new Histogram({
     name: 'subnetes_line_commit_seconds',
-    help: 'Time of one commit',
+    help: 'Time to write one batch of changes to OVN_Northbound',
     buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5],
     registers,
   });
-  const passes = new Counter({ name: 'subnetes_line_passes_total', help: 'Passes of the line', registers });
+  const passes = new Counter({
+    name: 'subnetes_line_passes_total',
+    help: 'Runs of the reconciler that updates OVN_Northbound',
+    registers,
+  });
   return {
     committed: (count, list, milliseconds) => {
       transactions.inc(count);

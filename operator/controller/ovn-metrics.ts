@@ -37,12 +37,12 @@ export class OvnMetrics {
     this.#members = gauge(
       'subnetes_database_members',
       'database',
-      'Members of a bundled database that are in touch with its leader',
+      'Replicas of an OVN database that are connected to the Raft leader',
     );
     this.#wantedMembers = gauge(
       'subnetes_database_members_wanted',
       'database',
-      'Members that a bundled database should have',
+      'Replicas that an OVN database should have',
     );
     this.#deploymentReady = gauge(
       'subnetes_ovn_deployment_ready',
@@ -52,7 +52,7 @@ export class OvnMetrics {
     this.#certificateEnd = gauge(
       'subnetes_certificate_expiration_timestamp_seconds',
       'certificate',
-      "When the controller's certificate for the OVN databases ends, and that of their authority",
+      "Expiry time of the controller's certificate for the OVN databases, and of the CA certificate",
     );
   }
 

@@ -334,36 +334,44 @@ function values(): string {
   const section = (comment: string, content: object): string =>
     `${comment.replace(/^/gm, '# ')}\n${stringify(content, { lineWidth: 0, aliasDuplicateObjects: false })}`;
   return [
-    section('The image of the programs; an empty tag means the version of the chart.', {
+    section("The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.", {
       image: { repository: 'subnetes', tag: '', pullPolicy: '' },
     }),
-    section('Secrets with which nodes pull it, and the image of OVN: [{name: registry}].', { imagePullSecrets: [] }),
-    section('Where nodes reach the API server without a Service; needed without kube-proxy.', {
-      apiServer: { host: '', port: 6443 },
+    section('The Secrets with which nodes pull the images of Subnetes and OVN, for example [{name: registry}].', {
+      imagePullSecrets: [],
     }),
     section(
-      `The spec of NetworkConfig ${defaultName} ("kubectl explain networkconfig.spec"); without it you create the object yourself:
+      'The address at which nodes reach the API server directly. Set it if the cluster has no kube-proxy,\nbecause the ClusterIP of the API server works only after Subnetes has started.',
+      {
+        apiServer: { host: '', port: 6443 },
+      },
+    ),
+    section(
+      `The cluster-wide network settings, which become the spec of the NetworkConfig named ${defaultName}.
+"kubectl explain networkconfig.spec" describes the fields. If this value is empty, you must create that object yourself. For example:
 networkConfig:
   podCidrs: [10.244.0.0/16, "fd00:10:244::/64"]
   serviceCidrs: [10.96.0.0/16]
-  joinCidrs: [198.19.128.0/18, "fd00:100:64::/112"] # in a new installation; Tailscale drops the default range
-  clusterServices: [{namespace: kube-system, name: kube-dns}] # cluster DNS for private Vpcs
+  joinCidrs: [198.19.128.0/18, "fd00:100:64::/112"] # the nodes' addresses in Vpcs. Set this in a new installation, because Tailscale drops packets from the default range
+  clusterServices: [{namespace: kube-system, name: kube-dns}] # lets the pods of every Vpc use cluster DNS
   database:
     northbound: ["ssl:10.0.0.1:6641"]
     southbound: ["ssl:10.0.0.1:6642"]
-    tlsSecret: ovn # in ${systemNamespace}, with ca.crt, tls.crt and tls.key`,
+    tlsSecret: ovn # a Secret in ${systemNamespace}, with ca.crt, tls.crt and tls.key`,
       { networkConfig: {} },
     ),
     section(
-      `OVN and Open vSwitch as pods, for nodes that have neither. Set databaseSelector, databaseNodes, or both.
-An empty image means subnetes-ovn with the version of the chart; datapath is Kernel or, for kernels without the module openvswitch, Userspace,
-which can take a node off the network (see "The userspace datapath" in the installation guide):
-  databaseSelector: node-role.kubernetes.io/control-plane # or key=value: these nodes may hold the databases; three do, or one of fewer
-  databaseNodes: [{name: n1}] # one node or three that hold them while they exist
-  version: "${newInstallationOvnVersion}" # set it in every new installation; empty means ${defaultOvnVersion}, which is out of support. There is no way back
-  tolerations: [{key: dedicated, operator: Exists}] # your own taints of these nodes, for ovn-keeper and ovn-certificates
-  resources: {northd: {requests: {cpu: "1"}}} # for each container; controller, vswitchd and ovsdb run on every node
-  electionTimerSeconds: 5 # 1 to 60; a longer one suits busy databases, and delays their failover`,
+      `Runs OVN and Open vSwitch as pods, for nodes that do not have them installed. To enable this, set databaseSelector, databaseNodes, or both.
+If image is empty, the chart uses the image subnetes-ovn with the chart's version.
+datapath chooses where Open vSwitch forwards packets: Kernel, or Userspace if the kernel lacks the module openvswitch.
+With Userspace, a failure of Open vSwitch can take the whole node off the network (see "The userspace datapath" in the installation guide).
+Examples of the other values:
+  databaseSelector: node-role.kubernetes.io/control-plane # a label (key or key=value) of the nodes that may run the OVN databases. Subnetes uses three of these nodes, or one if there are fewer than three
+  databaseNodes: [{name: n1}] # pins the OVN databases to one or three nodes, for as long as these nodes are in the cluster
+  version: "${newInstallationOvnVersion}" # the version of OVN. Set it in every new installation, because the default is ${defaultOvnVersion}, which is out of support. You can't downgrade OVN later
+  tolerations: [{key: dedicated, operator: Exists}] # lets the pods ovn-keeper and ovn-certificates run on database nodes that you have tainted
+  resources: {northd: {requests: {cpu: "1"}}} # the resources of each OVN container. The containers controller, vswitchd and ovsdb run on every node
+  electionTimerSeconds: 5 # the Raft election timer, from 1 to 60. A longer timer suits busy databases, but delays their failover`,
       {
         ovn: {
           databaseSelector: '',
@@ -377,14 +385,17 @@ which can take a node off the network (see "The userspace datapath" in the insta
         },
       },
     ),
-    section('Permits tcp: endpoints beyond loopback: any client that reaches the database controls the network.', {
-      insecureOvsdbTcp: false,
-    }),
+    section(
+      'Permits unencrypted (tcp:) connections to OVN databases on other hosts.\nAny client that reaches such a database controls the whole network.',
+      {
+        insecureOvsdbTcp: false,
+      },
+    ),
     section("Where the nodes' container runtime looks for CNI plugins and their configurations.", {
       cni: { binDir: nodePaths.plugins, confDir: nodePaths.configurations },
     }),
     section(
-      'The controllers: one leads, the others take over. Each needs a node of its own: write replicas: 1 for a cluster of one node.\nThe three times are those of the Lease; empty means 15, 10 and 2 seconds. Longer ones suit a slow API server, and delay a failover.',
+      'The Subnetes controller. One replica is the leader, and the others are standbys.\nEach replica needs its own node, so write replicas: 1 for a cluster of one node.\nleaseDurationSeconds, renewDeadlineSeconds and retryPeriodSeconds configure the leader election, and default to 15, 10 and 2.\nLonger times suit a slow API server, but delay a failover.',
       {
         controller: {
           ...programDefaults.controller,
@@ -393,27 +404,30 @@ which can take a node off the network (see "The userspace datapath" in the insta
       },
     ),
     section(
-      'The agents, one on each node. With disableTunnelProbes they send no probes to other nodes, and report no broken tunnels.',
+      "The Subnetes agent, which runs on each node.\nWith disableTunnelProbes, the agents send no test packets to other nodes, and so can't report broken tunnels.",
       { agent: { ...programDefaults.agent, disableTunnelProbes: false } },
     ),
     section(
-      'The BGP speaker, on nodes that a BGPPeer selects. An empty image means that of the programs, with -bgp before the tag.',
+      'The BGP speaker, which runs on the nodes that a BGPPeer selects.\nIf image is empty, the chart appends -bgp to the name of the Subnetes image, as in subnetes-bgp.',
       {
         bgp: { image: '', resources: { requests: otherRequests.bgp } },
       },
     ),
     section(
-      'Open vSwitch on nodes whose NodeNetwork has spec.dpdk. An empty image means that of the programs, with -dpdk before the tag.\nEach of its pods gets memoryGiB in huge pages of 2Mi or 1Gi; None is ordinary memory, for trials.',
+      'Open vSwitch with DPDK, which runs on the nodes whose NodeNetwork has spec.dpdk.\nIf image is empty, the chart appends -dpdk to the name of the Subnetes image, as in subnetes-dpdk.\nmemoryGiB is the amount of huge pages that each pod requests. hugePageSize is 2Mi or 1Gi, or None to try DPDK with ordinary memory.',
       { dpdk: { image: '', ...dpdkDefaults, resources: { requests: otherRequests.dpdk } } },
     ),
     section('The Job that creates the NetworkConfig.', { jobs: { resources: { requests: otherRequests.jobs } } }),
-    section('error, warn, info or debug; empty means info.', { logLevel: '' }),
+    section('The log level: error, warn, info or debug. The default is info.', { logLevel: '' }),
     section(
-      'The address of the nodes at which the programs serve /metrics, without encryption or login: 0.0.0.0 or "::" for Prometheus.\nEmpty means 127.0.0.1. podMonitor and prometheusRule (alerts) are for Prometheus Operator, which may select them by labels:\n{release: kube-prometheus-stack}.',
+      'The controller and the agents serve /metrics at this address of their node, without encryption or authentication.\nThe default is 127.0.0.1. Write 0.0.0.0 or "::" so that Prometheus can connect.\npodMonitor and prometheusRule create the scrape configuration and the alerts for Prometheus Operator.\nIf your Prometheus selects these objects by label, set labels, for example to {release: kube-prometheus-stack}.',
       { metrics: { address: '', labels: {}, podMonitor: { enabled: false }, prometheusRule: { enabled: false } } },
     ),
-    section('The kinds. They stay when the release is uninstalled, and with them all networks.', {
-      crds: { enabled: true },
-    }),
+    section(
+      'Whether the chart installs the CRDs. helm uninstall keeps the CRDs, so your Vpcs, Subnets and other objects are not deleted.',
+      {
+        crds: { enabled: true },
+      },
+    ),
   ].join('\n');
 }

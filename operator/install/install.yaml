@@ -81,7 +81,7 @@ spec:
               properties:
                 nodeAttachment:
                   type: object
-                  description: Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
+                  description: Connects every node to this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and nodes have no route into it.
                   properties:
                     cidrs:
                       type: array
@@ -90,7 +90,7 @@ spec:
                       maxItems: 2
                       items:
                         type: string
-                        description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                        description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -118,7 +118,7 @@ spec:
                           message: "is not a name for a node's interface: write ovn and a number, for example ovn0"
                 staticRoutes:
                   type: array
-                  description: Routes of the Vpc's router, by destination or by source; several next hops share the flows.
+                  description: Static routes of the Vpc's router, which match packets by their destination or source address. If a route has several next hops, connections are spread over them (ECMP).
                   maxItems: 64
                   items:
                     type: object
@@ -146,7 +146,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
+                        description: Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -158,7 +158,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       nextHops:
                         type: array
-                        description: The routers that the packets go to.
+                        description: The addresses of the routers to which matching packets are sent.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -176,7 +176,7 @@ spec:
                         x-kubernetes-list-type: set
                       blackhole:
                         type: boolean
-                        description: Drops the packets.
+                        description: Drops the packets that match this route.
                       forwarding:
                         type: boolean
                         description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created."
@@ -204,7 +204,7 @@ spec:
                       message: "holds two routes with the same source: write one route with all its nextHops"
                 policyRoutes:
                   type: array
-                  description: Policies that the router applies before its routes; the smallest priority that matches wins.
+                  description: Rules for policy-based routing, which take precedence over the Vpc's routes. If several rules match a packet, the rule with the smallest priority applies.
                   maxItems: 64
                   items:
                     type: object
@@ -302,7 +302,7 @@ spec:
                           - Reroute
                       nextHops:
                         type: array
-                        description: The routers that Reroute sends the packet to.
+                        description: The routers to which matching packets are sent, if the action is Reroute.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -374,7 +374,7 @@ spec:
                     - name
                 servicesForNodes:
                   type: array
-                  description: Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
+                  description: Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -411,7 +411,7 @@ spec:
                     - Joined
                 exposedServices:
                   type: array
-                  description: Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+                  description: Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
                   maxItems: 64
                   items:
                     type: object
@@ -442,7 +442,7 @@ spec:
                     - name
                 sharedServices:
                   type: array
-                  description: Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+                  description: Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -534,7 +534,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                  description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -552,7 +552,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -562,7 +562,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -583,7 +583,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -616,7 +616,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -627,20 +627,20 @@ spec:
                   maxLength: 253
                 subnets:
                   type: integer
-                  description: How many Subnets name this Vpc.
+                  description: The number of Subnets in this Vpc.
                   minimum: 0
                 gateways:
                   type: integer
-                  description: How many Gateways name this Vpc.
+                  description: The number of Gateways of this Vpc.
                   minimum: 0
                 link:
                   type: integer
-                  description: The permanent number in the names of the interfaces that connect this Vpc to a node, such as vpclink12.
+                  description: An internal number of this Vpc that never changes. It appears in the names of the Vpc's network interfaces on the nodes, such as vpclink12.
                   minimum: 0
                   maximum: 4095
                 attachedNodes:
                   type: integer
-                  description: How many nodes have a port in this Vpc.
+                  description: The number of nodes that are connected to this Vpc through its nodeAttachment.
                   minimum: 0
                 clusterServices:
                   type: array
@@ -652,7 +652,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 servicesForNodes:
                   type: array
-                  description: The Services of spec.servicesForNodes that are offered to the nodes now, each as namespace/name.
+                  description: The Services from spec.servicesForNodes that nodes can currently reach, each as namespace/name.
                   maxItems: 16
                   items:
                     type: string
@@ -660,12 +660,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceLink:
                   type: integer
-                  description: The number in the names of the interfaces through which a node reaches these Services.
+                  description: An internal number that appears in the names of the network interfaces through which nodes reach this Vpc's Services.
                   minimum: 0
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: The part of joinCidrs that nodes use for the SNAT of external clients. It is present only if policyEnforcement is Strict.
+                  description: The source addresses that pods see when a node forwards an external client with SNAT, as for a NodePort. These ranges are a part of status.joinCidrs. The field is present only if the NetworkConfig's policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string
@@ -697,7 +697,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeGateways:
                   type: array
-                  description: The Gateways of this Vpc with external.nodeAddress, from which the agents learn which nodes must connect them.
+                  description: The Gateways of this Vpc that use their node's address (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
                   maxItems: 4096
                   items:
                     type: object
@@ -709,7 +709,7 @@ spec:
                         maxLength: 63
                       link:
                         type: integer
-                        description: The permanent number in the names of its interfaces on a node.
+                        description: An internal number that never changes, and appears in the names of the Gateway's network interfaces on a node.
                         minimum: 0
                         maximum: 4095
                       nodes:
@@ -812,7 +812,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "Connects two Vpcs, of one cluster or of two: their pods reach each other."
+          description: Connects two Vpcs, so that their pods can reach each other. The Vpcs can be in the same cluster or in two clusters.
           properties:
             apiVersion:
               type: string
@@ -858,7 +858,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 cidrs:
                   type: array
-                  description: The ranges of vpc that peer can reach, by default all Subnets of vpc.
+                  description: The ranges of the first Vpc (spec.vpc) that the second Vpc can reach. The default is all Subnets of the first Vpc.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -876,7 +876,7 @@ spec:
                   x-kubernetes-list-type: set
                 peerCidrs:
                   type: array
-                  description: The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
+                  description: The ranges of the second Vpc (spec.peer) that the first Vpc can reach. The default is all Subnets of the second Vpc. The field is required if the second Vpc is in another cluster.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -913,7 +913,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -934,7 +934,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -967,12 +967,12 @@ spec:
                   minimum: -1
                 link:
                   type: integer
-                  description: The permanent number of the link between the two routers, from which the addresses of that link follow.
+                  description: An internal number that identifies the connection between the two Vpcs' routers in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
                   minimum: 0
                   maximum: 1023
                 cidrs:
                   type: array
-                  description: The ranges of vpc that peer can reach now.
+                  description: The ranges of the first Vpc (spec.vpc) that the second Vpc can currently reach.
                   maxItems: 4096
                   items:
                     type: string
@@ -980,7 +980,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 peerCidrs:
                   type: array
-                  description: The ranges of peer that vpc can reach now.
+                  description: The ranges of the second Vpc (spec.peer) that the first Vpc can currently reach.
                   maxItems: 4096
                   items:
                     type: string
@@ -988,20 +988,20 @@ spec:
                   x-kubernetes-list-type: atomic
                 activeNode:
                   type: string
-                  description: The border node that carries the traffic to the other cluster now.
+                  description: The node that currently carries the traffic to the other cluster.
                   maxLength: 253
                 tunnel:
                   type: object
-                  description: The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+                  description: The settings from which the agents create the tunnels to the other cluster. The field is absent until both clusters have a matching VpcPeering.
                   properties:
                     key:
                       type: integer
-                      description: The Geneve VNI, which follows from the names of both clusters and both Vpcs.
+                      description: The tunnels' Geneve VNI, which is derived from the names of both clusters and both Vpcs.
                       minimum: 1
                       maximum: 16777215
                     mtu:
                       type: integer
-                      description: The largest packet of a pod that passes.
+                      description: The size of the largest packet that a pod can send to the other cluster.
                       minimum: 576
                       maximum: 65535
                     encrypted:
@@ -1009,7 +1009,7 @@ spec:
                       description: True if the tunnels run inside WireGuard.
                     nodes:
                       type: array
-                      description: The border nodes of this cluster, in the order in which they take over.
+                      description: The nodes of this cluster that can carry the peering's traffic, in their order for failover.
                       maxItems: 5
                       items:
                         type: object
@@ -1017,18 +1017,18 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The node.
+                            description: The name of the node.
                             maxLength: 253
                           innerAddress:
                             type: string
-                            description: Its address inside WireGuard.
+                            description: The node's IP address inside the WireGuard tunnel.
                             maxLength: 15
                         required:
                           - name
                       x-kubernetes-list-type: atomic
                     remotes:
                       type: array
-                      description: The border nodes of the other cluster.
+                      description: The nodes of the other cluster that can carry the peering's traffic.
                       maxItems: 5
                       items:
                         type: object
@@ -1036,15 +1036,15 @@ spec:
                         properties:
                           address:
                             type: string
-                            description: The address at which it is reached.
+                            description: The address at which this cluster reaches the remote node.
                             maxLength: 39
                           innerAddress:
                             type: string
-                            description: Its address inside WireGuard.
+                            description: The node's IP address inside the WireGuard tunnel.
                             maxLength: 15
                           publicKey:
                             type: string
-                            description: Its public key of WireGuard, in Base64.
+                            description: The node's WireGuard public key, in Base64.
                             maxLength: 44
                         required:
                           - address
@@ -1133,7 +1133,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster.
+          description: Another cluster that runs Subnetes, whose Vpcs you can connect to your own Vpcs. The object's name must equal spec.clusterName in that cluster's NetworkConfig.
           properties:
             apiVersion:
               type: string
@@ -1156,7 +1156,7 @@ spec:
                       message: "is not the URL of an API server with TLS: write https://HOST:PORT, for example https://west.example:6443"
                 secret:
                   type: string
-                  description: The Secret in subnetes-system with token and ca.crt for that server.
+                  description: The Secret in subnetes-system that has the credentials for the other cluster's API server, in the keys token and ca.crt.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -1164,13 +1164,13 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                 placement:
                   type: object
-                  description: Which nodes may be border nodes; they must also be Ready and allow gateways.
+                  description: Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
                   default:
                     replicas: 2
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels. The default is all.
+                      description: Selects the candidate nodes by their labels. The default is all nodes.
                       properties:
                         matchLabels:
                           type: object
@@ -1230,13 +1230,13 @@ spec:
                           x-kubernetes-list-type: atomic
                     replicas:
                       type: integer
-                      description: The number of border nodes, the active one included.
+                      description: The number of nodes that can carry the traffic to the other cluster. One of them is active, and the others are standbys.
                       default: 2
                       minimum: 1
                       maximum: 5
                     preferredNodes:
                       type: array
-                      description: The preferred nodes, the most preferred first.
+                      description: The nodes to use if possible, in order of preference.
                       maxItems: 5
                       items:
                         type: string
@@ -1270,7 +1270,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -1291,7 +1291,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -1324,14 +1324,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 nodes:
                   type: array
-                  description: The border nodes of this cluster.
+                  description: The nodes of this cluster that carry the traffic to the other cluster (border nodes).
                   maxItems: 5
                   items:
                     type: string
@@ -1340,21 +1340,21 @@ spec:
                   x-kubernetes-list-type: atomic
                 link:
                   type: string
-                  description: How packets travel between the clusters; absent while the two have not agreed.
+                  description: Whether traffic between the two clusters is encrypted. The field is absent until the settings of both clusters agree.
                   enum:
                     - Clear
                     - Encrypted
                 offer:
                   type: object
-                  description: What this cluster tells the other one, whose controller reads it here.
+                  description: The nodes, peerings and Services that this cluster publishes for the other cluster. The other cluster's controller reads this field.
                   properties:
                     cluster:
                       type: string
-                      description: The clusterName of the cluster that makes the offer.
+                      description: The name of the cluster that publishes this information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: Its border nodes.
+                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
                       maxItems: 5
                       items:
                         type: object
@@ -1362,29 +1362,29 @@ spec:
                         properties:
                           address:
                             type: string
-                            description: The address at which the other cluster reaches it.
+                            description: The address at which the other cluster reaches this node.
                             maxLength: 39
                           publicKey:
                             type: string
-                            description: Its public key of WireGuard for links between clusters, in Base64.
+                            description: The node's WireGuard public key for traffic between clusters, in Base64.
                             maxLength: 44
                         required:
                           - address
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the clusters, as this side knows it.
+                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
+                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that it exports to the other cluster.
+                      description: The Services that the publishing cluster exports to the other cluster.
                       maxItems: 256
                       items:
                         type: object
@@ -1392,27 +1392,27 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the exported Service.
                             maxLength: 63
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the exported Service.
                             maxLength: 63
                           created:
                             type: string
-                            description: When its ServiceExport was created; in a conflict the oldest wins.
+                            description: When the ServiceExport was created. If several clusters export the Service with different settings, the oldest export's settings apply.
                             maxLength: 20
                           headless:
                             type: boolean
-                            description: True if it has no ClusterIP.
+                            description: True if the exported Service is headless, and so has no ClusterIP.
                           affinitySeconds:
                             type: integer
-                            description: The timeout of its session affinity; absent means none.
+                            description: The session affinity timeout of the exported Service. The field is absent if the Service has no session affinity.
                             minimum: 1
                             maximum: 86400
                           families:
                             type: array
-                            description: Its address families.
+                            description: The address families of the exported Service.
                             maxItems: 2
                             items:
                               type: string
@@ -1423,7 +1423,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           ports:
                             type: array
-                            description: Its ports.
+                            description: The ports of the exported Service.
                             maxItems: 2000
                             items:
                               type: object
@@ -1431,23 +1431,23 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: Its name, which joins a port of the Service with one of the endpoints.
+                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
                                   maxLength: 63
                                 protocol:
                                   type: string
-                                  description: Its transport protocol.
+                                  description: The port's transport protocol.
                                   enum:
                                     - TCP
                                     - UDP
                                     - SCTP
                                 port:
                                   type: integer
-                                  description: Its number.
+                                  description: The port number.
                                   minimum: 1
                                   maximum: 65535
                                 appProtocol:
                                   type: string
-                                  description: Its application protocol.
+                                  description: The port's application protocol.
                                   maxLength: 63
                               required:
                                 - protocol
@@ -1455,7 +1455,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: Its ready endpoints that the other cluster reaches.
+                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
                             maxItems: 2000
                             items:
                               type: object
@@ -1463,7 +1463,7 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in the cluster that makes the offer.
+                                  description: The Vpc in which these endpoints run, in the exporting cluster.
                                   maxLength: 63
                                 ports:
                                   type: array
@@ -1475,23 +1475,23 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: Its name, which joins a port of the Service with one of the endpoints.
+                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
                                         maxLength: 63
                                       protocol:
                                         type: string
-                                        description: Its transport protocol.
+                                        description: The port's transport protocol.
                                         enum:
                                           - TCP
                                           - UDP
                                           - SCTP
                                       port:
                                         type: integer
-                                        description: Its number.
+                                        description: The port number.
                                         minimum: 1
                                         maximum: 65535
                                       appProtocol:
                                         type: string
-                                        description: Its application protocol.
+                                        description: The port's application protocol.
                                         maxLength: 63
                                     required:
                                       - protocol
@@ -1499,7 +1499,7 @@ spec:
                                   x-kubernetes-list-type: atomic
                                 endpoints:
                                   type: array
-                                  description: The endpoints.
+                                  description: The pods behind the exported Service.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -1507,11 +1507,11 @@ spec:
                                     properties:
                                       address:
                                         type: string
-                                        description: The address.
+                                        description: The pod's IP address.
                                         maxLength: 39
                                       hostname:
                                         type: string
-                                        description: The name of the pod below a headless Service.
+                                        description: The pod's host name, which becomes a part of its DNS name if the Service is headless.
                                         maxLength: 63
                                     required:
                                       - address
@@ -1531,7 +1531,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: Its VpcPeerings with the other cluster.
+                      description: The publishing cluster's VpcPeerings with the other cluster.
                       maxItems: 64
                       items:
                         type: object
@@ -1539,15 +1539,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The Vpc in the cluster that makes the offer.
+                            description: The peered Vpc in the cluster that publishes this information.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The Vpc in the other cluster.
+                            description: The peered Vpc in the cluster that reads this information.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The ranges of vpc that peer may reach.
+                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -1556,7 +1556,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The ranges that vpc sends to peer.
+                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
                             maxItems: 16
                             items:
                               type: string
@@ -1565,7 +1565,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The largest packet that all pods of vpc can receive.
+                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
                             minimum: 576
                             maximum: 65535
                         required:
@@ -1580,15 +1580,15 @@ spec:
                     - peerings
                 heard:
                   type: object
-                  description: The last valid offer of the other cluster.
+                  description: The last valid copy of the nodes, peerings and Services that the other cluster has published for this cluster.
                   properties:
                     cluster:
                       type: string
-                      description: The clusterName of the cluster that makes the offer.
+                      description: The name of the cluster that publishes this information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: Its border nodes.
+                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
                       maxItems: 5
                       items:
                         type: object
@@ -1596,29 +1596,29 @@ spec:
                         properties:
                           address:
                             type: string
-                            description: The address at which the other cluster reaches it.
+                            description: The address at which the other cluster reaches this node.
                             maxLength: 39
                           publicKey:
                             type: string
-                            description: Its public key of WireGuard for links between clusters, in Base64.
+                            description: The node's WireGuard public key for traffic between clusters, in Base64.
                             maxLength: 44
                         required:
                           - address
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the clusters, as this side knows it.
+                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
+                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that it exports to the other cluster.
+                      description: The Services that the publishing cluster exports to the other cluster.
                       maxItems: 256
                       items:
                         type: object
@@ -1626,27 +1626,27 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the exported Service.
                             maxLength: 63
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the exported Service.
                             maxLength: 63
                           created:
                             type: string
-                            description: When its ServiceExport was created; in a conflict the oldest wins.
+                            description: When the ServiceExport was created. If several clusters export the Service with different settings, the oldest export's settings apply.
                             maxLength: 20
                           headless:
                             type: boolean
-                            description: True if it has no ClusterIP.
+                            description: True if the exported Service is headless, and so has no ClusterIP.
                           affinitySeconds:
                             type: integer
-                            description: The timeout of its session affinity; absent means none.
+                            description: The session affinity timeout of the exported Service. The field is absent if the Service has no session affinity.
                             minimum: 1
                             maximum: 86400
                           families:
                             type: array
-                            description: Its address families.
+                            description: The address families of the exported Service.
                             maxItems: 2
                             items:
                               type: string
@@ -1657,7 +1657,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           ports:
                             type: array
-                            description: Its ports.
+                            description: The ports of the exported Service.
                             maxItems: 2000
                             items:
                               type: object
@@ -1665,23 +1665,23 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: Its name, which joins a port of the Service with one of the endpoints.
+                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
                                   maxLength: 63
                                 protocol:
                                   type: string
-                                  description: Its transport protocol.
+                                  description: The port's transport protocol.
                                   enum:
                                     - TCP
                                     - UDP
                                     - SCTP
                                 port:
                                   type: integer
-                                  description: Its number.
+                                  description: The port number.
                                   minimum: 1
                                   maximum: 65535
                                 appProtocol:
                                   type: string
-                                  description: Its application protocol.
+                                  description: The port's application protocol.
                                   maxLength: 63
                               required:
                                 - protocol
@@ -1689,7 +1689,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: Its ready endpoints that the other cluster reaches.
+                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
                             maxItems: 2000
                             items:
                               type: object
@@ -1697,7 +1697,7 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in the cluster that makes the offer.
+                                  description: The Vpc in which these endpoints run, in the exporting cluster.
                                   maxLength: 63
                                 ports:
                                   type: array
@@ -1709,23 +1709,23 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: Its name, which joins a port of the Service with one of the endpoints.
+                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
                                         maxLength: 63
                                       protocol:
                                         type: string
-                                        description: Its transport protocol.
+                                        description: The port's transport protocol.
                                         enum:
                                           - TCP
                                           - UDP
                                           - SCTP
                                       port:
                                         type: integer
-                                        description: Its number.
+                                        description: The port number.
                                         minimum: 1
                                         maximum: 65535
                                       appProtocol:
                                         type: string
-                                        description: Its application protocol.
+                                        description: The port's application protocol.
                                         maxLength: 63
                                     required:
                                       - protocol
@@ -1733,7 +1733,7 @@ spec:
                                   x-kubernetes-list-type: atomic
                                 endpoints:
                                   type: array
-                                  description: The endpoints.
+                                  description: The pods behind the exported Service.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -1741,11 +1741,11 @@ spec:
                                     properties:
                                       address:
                                         type: string
-                                        description: The address.
+                                        description: The pod's IP address.
                                         maxLength: 39
                                       hostname:
                                         type: string
-                                        description: The name of the pod below a headless Service.
+                                        description: The pod's host name, which becomes a part of its DNS name if the Service is headless.
                                         maxLength: 63
                                     required:
                                       - address
@@ -1765,7 +1765,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: Its VpcPeerings with the other cluster.
+                      description: The publishing cluster's VpcPeerings with the other cluster.
                       maxItems: 64
                       items:
                         type: object
@@ -1773,15 +1773,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The Vpc in the cluster that makes the offer.
+                            description: The peered Vpc in the cluster that publishes this information.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The Vpc in the other cluster.
+                            description: The peered Vpc in the cluster that reads this information.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The ranges of vpc that peer may reach.
+                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -1790,7 +1790,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The ranges that vpc sends to peer.
+                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
                             maxItems: 16
                             items:
                               type: string
@@ -1799,7 +1799,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The largest packet that all pods of vpc can receive.
+                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
                             minimum: 576
                             maximum: 65535
                         required:
@@ -1939,7 +1939,7 @@ spec:
               properties:
                 type:
                   type: string
-                  description: "Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies."
+                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
                   default: Overlay
                   enum:
                     - Overlay
@@ -1958,11 +1958,11 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 physical:
                   type: object
-                  description: Where the physical network of an External Subnet is; optional for type Unmanaged.
+                  description: The physical network and VLAN of the Subnet. The field is required for the type External, and optional for the type Unmanaged.
                   properties:
                     providerNetwork:
                       type: string
-                      description: The ProviderNetwork whose uplinks lead there.
+                      description: The ProviderNetwork that names the nodes' NICs on this physical network.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -1991,19 +1991,19 @@ spec:
                           message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address"
                     vlan:
                       type: integer
-                      description: The VLAN tag of the network on the uplinks. The default is untagged.
+                      description: The VLAN ID of the physical network. If omitted, packets are untagged.
                       minimum: 1
                       maximum: 4094
                   required:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended.
+                  description: The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family.
                   default: []
                   maxItems: 2
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -2067,7 +2067,7 @@ spec:
                   x-kubernetes-list-type: set
                 pools:
                   type: array
-                  description: Ranges of this Subnet for some of its pods; the other pods get addresses outside of all pools, and an address in two pools belongs to the first.
+                  description: Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
                   maxItems: 16
                   items:
                     type: object
@@ -2083,7 +2083,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -2105,7 +2105,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       namespaceSelector:
                         type: object
-                        description: The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
+                        description: Selects the namespaces whose pods get their addresses from this pool. The default is all namespaces that use the Subnet.
                         properties:
                           matchLabels:
                             type: object
@@ -2240,7 +2240,7 @@ spec:
                   maximum: 9216
                 default:
                   type: boolean
-                  description: Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
+                  description: Makes this a default Subnet, which gives addresses to the pods that no other Subnet selects. If there are several default Subnets, they must be in one Vpc and have different priorities.
                 namespaceSelector:
                   type: object
                   description: Selects the namespaces whose pods get their addresses from this Subnet. {} selects all namespaces. If omitted, no namespace is selected.
@@ -2303,7 +2303,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
+                  description: Limits the Subnet to the pods with these labels, within the namespaces that namespaceSelector selects. The default is all pods of these namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -2363,19 +2363,19 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: "The order among Subnets that serve one pod: the smaller number wins."
+                  description: If several Subnets select a pod, the Subnet with the smallest priority comes first.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 allowedNamespaces:
                   type: object
-                  description: Which namespaces may name this Subnet in an IP of their own.
+                  description: Which namespaces may request addresses of this Subnet explicitly, by naming it in an IP object or a NetworkAttachment.
                   default:
                     from: Served
                   properties:
                     from:
                       type: string
-                      description: Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace.
+                      description: Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -2384,7 +2384,7 @@ spec:
                         - None
                     selector:
                       type: object
-                      description: "The namespaces of from: Selector."
+                      description: Selects the permitted namespaces, if allowedNamespaces.from is Selector.
                       properties:
                         matchLabels:
                           type: object
@@ -2449,7 +2449,7 @@ spec:
                       message: "selector needs from: Selector: write from: Selector, or remove selector"
                 retain:
                   type: string
-                  description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
+                  description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                   default: Never
                   enum:
                     - Never
@@ -2458,7 +2458,7 @@ spec:
                     - StatefulSetsAndVirtualMachines
                 virtualIPs:
                   type: object
-                  description: Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
+                  description: Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
                   properties:
                     namespaceSelector:
                       type: object
@@ -2528,12 +2528,12 @@ spec:
                   properties:
                     addressesPerNamespace:
                       type: integer
-                      description: How many IPs one namespace may have here. The default is no limit.
+                      description: How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
                       minimum: 1
                       maximum: 1000000
                 qos:
                   type: object
-                  description: The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+                  description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
                   default:
                     marking: Allowed
                   properties:
@@ -2551,7 +2551,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits. The default is half a second at the full rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -2573,7 +2573,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: The burst size in bits. The default is half a second at the full rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -2583,7 +2583,7 @@ spec:
                         - rate
                     marking:
                       type: string
-                      description: Whether QoSPolicies may set the DSCP field of packets of pods here.
+                      description: Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods.
                       default: Allowed
                       enum:
                         - Allowed
@@ -2597,7 +2597,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: "Distributed: each pod leaves by its own node; Centralized: through gateways; None: nothing leaves; Auto: Distributed where the Vpc has a nodeAttachment, else None."
+                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise.
                       default: Auto
                       enum:
                         - Auto
@@ -2606,7 +2606,7 @@ spec:
                         - None
                     gateways:
                       type: array
-                      description: "The Gateways of mode Centralized: those that are Ready with the smallest priority share the flows."
+                      description: The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
                       minItems: 1
                       maxItems: 4
                       items:
@@ -2696,7 +2696,7 @@ spec:
                         properties:
                           subnet:
                             type: string
-                            description: All addresses of this Subnet of the same Vpc.
+                            description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -2704,7 +2704,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           cidr:
                             type: string
-                            description: All addresses of this range.
+                            description: Allows connections from all addresses of this range.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -2757,14 +2757,14 @@ spec:
                       message: "allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom"
                 dhcp:
                   type: object
-                  description: Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+                  description: The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
                   default:
                     mode: Disabled
                     leaseSeconds: 3600
                   properties:
                     mode:
                       type: string
-                      description: Whether requests are answered.
+                      description: Whether the Subnet answers DHCP requests.
                       default: Disabled
                       enum:
                         - Enabled
@@ -2777,7 +2777,7 @@ spec:
                       maximum: 31536000
                     dnsServers:
                       type: array
-                      description: The DNS servers in the answer, the preferred first.
+                      description: The DNS servers that DHCP announces, in order of preference.
                       maxItems: 4
                       items:
                         type: string
@@ -2807,7 +2807,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     ntpServers:
                       type: array
-                      description: The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+                      description: The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
                       maxItems: 4
                       items:
                         type: string
@@ -2824,7 +2824,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 evpn:
                   type: object
-                  description: Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
                   properties:
                     vni:
                       type: integer
@@ -2835,13 +2835,13 @@ spec:
                     - vni
                 routerAdvertisements:
                   type: object
-                  description: IPv6 router advertisements; addresses always come from an IP, never from SLAAC.
+                  description: The IPv6 router advertisements that the Subnet sends. Subnetes always assigns the addresses itself, so pods and virtual machines can't use SLAAC.
                   default:
                     mode: Disabled
                   properties:
                     mode:
                       type: string
-                      description: "Stateful and Stateless: addresses and options come by DHCPv6, never by SLAAC; Disabled: no advertisements."
+                      description: With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements.
                       default: Disabled
                       enum:
                         - Disabled
@@ -2919,7 +2919,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -2940,7 +2940,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -2973,18 +2973,18 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 editedAt:
                   type: string
-                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
                   format: date-time
                 vni:
                   type: integer
-                  description: The VNI of spec.evpn, while it is in effect.
+                  description: The VXLAN network identifier from spec.evpn. The field is present only while EVPN is in effect for the Subnet.
                   minimum: 1
                   maximum: 16777215
                 logicalSwitch:
@@ -2993,7 +2993,7 @@ spec:
                   maxLength: 253
                 cidrs:
                   type: array
-                  description: The ranges in effect; they follow spec.cidrs as soon as nothing is in the way of a wider range.
+                  description: The ranges that the Subnet currently uses. If you widen spec.cidrs, this field changes only when the wider range overlaps no other network.
                   maxItems: 2
                   items:
                     type: string
@@ -3002,7 +3002,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 refusedCidrs:
                   type: array
-                  description: The wider ranges of the spec while they overlap something; the Subnet works on with cidrs.
+                  description: The ranges from spec.cidrs that can't take effect because they overlap another network. Meanwhile, the Subnet keeps using the ranges in status.cidrs.
                   maxItems: 2
                   items:
                     type: string
@@ -3011,7 +3011,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 earlierCidrs:
                   type: array
-                  description: Ranges that the Subnet has outgrown; their network and broadcast addresses are not assigned, because older pods still have that prefix length.
+                  description: The ranges that the Subnet had before it was widened. Subnetes does not assign their network and broadcast addresses, because older pods are still configured with these ranges.
                   maxItems: 160
                   items:
                     type: string
@@ -3037,7 +3037,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 mtu:
                   type: integer
-                  description: The MTU of pods' interfaces here.
+                  description: The MTU of the pods' interfaces in this Subnet.
                   minimum: 0
                 egress:
                   type: object
@@ -3045,14 +3045,14 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: The mode in effect.
+                      description: The egress mode that is in effect.
                       enum:
                         - Distributed
                         - Centralized
                         - None
                     gateways:
                       type: array
-                      description: The Gateways that carry it now.
+                      description: The Gateways that currently carry the Subnet's outgoing traffic.
                       maxItems: 4
                       items:
                         type: string
@@ -3061,21 +3061,21 @@ spec:
                       x-kubernetes-list-type: atomic
                 ipv4:
                   type: object
-                  description: The usage of the IPv4 range, without the addresses of pools.
+                  description: The numbers of used and free IPv4 addresses, not counting the addresses in spec.pools.
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -3084,21 +3084,21 @@ spec:
                       maxLength: 39
                 ipv6:
                   type: object
-                  description: The usage of the IPv6 range, without the addresses of pools.
+                  description: The numbers of used and free IPv6 addresses, not counting the addresses in spec.pools.
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -3123,21 +3123,21 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ipv4:
                         type: object
-                        description: The usage of its IPv4 addresses.
+                        description: The numbers of used and free IPv4 addresses in the pool.
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -3146,21 +3146,21 @@ spec:
                             maxLength: 39
                       ipv6:
                         type: object
-                        description: The usage of its IPv6 addresses.
+                        description: The numbers of used and free IPv6 addresses in the pool.
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -3172,19 +3172,19 @@ spec:
                   x-kubernetes-list-type: atomic
                 poolsUsed:
                   type: string
-                  description: Used and total addresses of the pools in one line, for example batch 20/20, db 3/10; of two families the one with fewer free addresses.
+                  description: The used and total addresses of each pool in one line, for example batch 20/20, db 3/10. For a dual-stack pool, the line shows the address family with fewer free addresses.
                   maxLength: 2048
                 namespaces:
                   type: object
-                  description: The namespaces that this Subnet serves.
+                  description: The namespaces whose pods get their addresses from this Subnet.
                   properties:
                     serving:
                       type: integer
-                      description: How many namespaces it serves.
+                      description: The number of namespaces whose pods get their addresses from this Subnet.
                       minimum: 0
                     shadowed:
                       type: array
-                      description: Namespaces that it selects but a Subnet of another Vpc serves.
+                      description: The namespaces that this Subnet selects, but whose pods use a Subnet of another Vpc that takes precedence.
                       maxItems: 16
                       items:
                         type: object
@@ -3192,11 +3192,11 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: The namespace.
+                            description: The name of the namespace.
                             maxLength: 63
                           by:
                             type: string
-                            description: The Subnet that serves it.
+                            description: The Subnet that the namespace's pods use instead.
                             maxLength: 63
                         required:
                           - namespace
@@ -3232,10 +3232,10 @@ spec:
               message: "the name has more than 63 characters or a dot, so no IP could name this Subnet: choose a short name of letters, digits and dashes, for example web"
             - rule: "!has(oldSelf.spec.vpc) || (has(self.spec.vpc) && self.spec.vpc == oldSelf.spec.vpc) || (has(oldSelf.spec.physical) && has(oldSelf.status) && !has(oldSelf.status.router) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.vpc
-              message: "can't be changed, because IPs hold addresses here: create another Subnet in the other Vpc"
+              message: "can't be changed, because pods may have addresses of this Subnet: create another Subnet in the other Vpc"
             - rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() >= oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() >= oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))"
               fieldPath: .spec.cidrs
-              message: "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods"
+              message: "can't be changed, because pods may have addresses of this Subnet, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods"
             - rule: self.spec.cidrs == oldSelf.spec.cidrs || !has(oldSelf.status) || !has(oldSelf.status.gateways) || has(oldSelf.status.cidrs)
               fieldPath: .spec.cidrs
               message: "can't be changed before the controller has written status.cidrs: finish the upgrade of Subnetes first"
@@ -3287,7 +3287,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class.
+          description: A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass.
           properties:
             apiVersion:
               type: string
@@ -3303,7 +3303,7 @@ spec:
               properties:
                 ranges:
                   type: array
-                  description: The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
+                  description: The address space from which teams' Subnets get their ranges automatically. If the list has both IPv4 and IPv6 entries, each Subnet gets one range of each family.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -3312,7 +3312,7 @@ spec:
                     properties:
                       cidr:
                         type: string
-                        description: The network that is divided.
+                        description: The network from which the ranges of Subnets are allocated.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -3328,7 +3328,7 @@ spec:
                             message: "is a loopback, link-local, multicast or unspecified range: write a unicast range, for example 10.1.0.0/24 or fd00:10:1::/64"
                       prefixLength:
                         type: integer
-                        description: The size of an automatic range.
+                        description: The prefix length of each range that is allocated to a Subnet.
                         format: int32
                         minimum: 8
                         maximum: 120
@@ -3342,7 +3342,7 @@ spec:
                   x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))
-                      message: "has two sizes for one family: write the same prefixLength in both"
+                      message: "has two entries of one address family with different prefix lengths: write the same prefixLength in both"
                 ownRanges:
                   type: array
                   description: The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
@@ -3367,19 +3367,19 @@ spec:
                   properties:
                     claims:
                       type: integer
-                      description: VpcClaims.
+                      description: The maximum number of VpcClaims in a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     subnets:
                       type: integer
-                      description: Subnets of all its claims.
+                      description: The maximum number of Subnets, over all VpcClaims of a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     ipv4Addresses:
                       type: integer
-                      description: The sum of the sizes of their IPv4 ranges.
+                      description: The maximum total size of the IPv4 ranges of a namespace's Subnets, as a number of addresses.
                       format: int32
                       minimum: 0
                       maximum: 16777216
@@ -3395,11 +3395,11 @@ spec:
                     - ipv4Addresses
                 vpc:
                   type: object
-                  description: Fields that are copied into each Vpc.
+                  description: Settings for the Vpc that the controller creates for each VpcClaim.
                   properties:
                     clusterServices:
                       type: array
-                      description: The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
+                      description: The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
                       maxItems: 16
                       items:
                         type: object
@@ -3430,7 +3430,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+                      description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -3448,17 +3448,17 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
                       format: int32
                       minimum: 1
                       maximum: 1048576
                 subnet:
                   type: object
-                  description: Fields that are copied into each Subnet.
+                  description: Settings for every Subnet that the controller creates for a VpcClaim.
                   properties:
                     qos:
                       type: object
-                      description: The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+                      description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
                       default:
                         marking: Allowed
                       properties:
@@ -3476,7 +3476,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits. The default is half a second at the full rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3498,7 +3498,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: The burst size in bits. The default is half a second at the full rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3508,21 +3508,21 @@ spec:
                             - rate
                         marking:
                           type: string
-                          description: Whether QoSPolicies may set the DSCP field of packets of pods here.
+                          description: Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods.
                           default: Allowed
                           enum:
                             - Allowed
                             - Denied
                     dhcp:
                       type: object
-                      description: Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+                      description: The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
                       default:
                         mode: Disabled
                         leaseSeconds: 3600
                       properties:
                         mode:
                           type: string
-                          description: Whether requests are answered.
+                          description: Whether the Subnet answers DHCP requests.
                           default: Disabled
                           enum:
                             - Enabled
@@ -3535,7 +3535,7 @@ spec:
                           maximum: 31536000
                         dnsServers:
                           type: array
-                          description: The DNS servers in the answer, the preferred first.
+                          description: The DNS servers that DHCP announces, in order of preference.
                           maxItems: 4
                           items:
                             type: string
@@ -3565,7 +3565,7 @@ spec:
                           x-kubernetes-list-type: atomic
                         ntpServers:
                           type: array
-                          description: The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+                          description: The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
                           maxItems: 4
                           items:
                             type: string
@@ -3582,7 +3582,7 @@ spec:
                           x-kubernetes-list-type: atomic
                     retain:
                       type: string
-                      description: Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted.
+                      description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                       default: Never
                       enum:
                         - Never
@@ -3600,16 +3600,16 @@ spec:
                       properties:
                         addressesPerNamespace:
                           type: integer
-                          description: How many IPs one namespace may have here. The default is no limit.
+                          description: How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
                           minimum: 1
                           maximum: 1000000
                 gateway:
                   type: object
-                  description: Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
+                  description: Settings for the NAT gateway that the controller creates for each VpcClaim. If omitted, VpcClaims get no Gateway.
                   properties:
                     external:
                       type: object
-                      description: The outside of each Gateway.
+                      description: How each VpcClaim's Gateway connects to the outside.
                       properties:
                         subnet:
                           type: string
@@ -3621,19 +3621,19 @@ spec:
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                         nodeAddress:
                           type: boolean
-                          description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                          description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
                       x-kubernetes-validations:
                         - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                           message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
-                      description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+                      description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
                       default:
                         replicas: 2
                       properties:
                         nodeSelector:
                           type: object
-                          description: Selects nodes by their labels. The default is all.
+                          description: Selects the candidate nodes by their labels. The default is all nodes.
                           properties:
                             matchLabels:
                               type: object
@@ -3693,13 +3693,13 @@ spec:
                               x-kubernetes-list-type: atomic
                         replicas:
                           type: integer
-                          description: The number of nodes that can carry the traffic, the active one included.
+                          description: The number of nodes that run the Gateway. One of them is active, and the others are standbys.
                           default: 2
                           minimum: 1
                           maximum: 5
                         preferredNodes:
                           type: array
-                          description: The preferred nodes, the most preferred first.
+                          description: The nodes to use if possible, in order of preference.
                           maxItems: 5
                           items:
                             type: string
@@ -3715,21 +3715,21 @@ spec:
                               message: "holds a node twice: write each once"
                         failback:
                           type: string
-                          description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
+                          description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
                           enum:
                             - Always
                             - Never
                     qos:
                       type: object
-                      description: Rates for the traffic with the outside. The default is no limit.
+                      description: Rate limits for traffic to and from external networks. The default is no limit.
                       properties:
                         ingress:
                           type: object
-                          description: The limit for what comes from outside.
+                          description: The rate limit for incoming traffic from external networks.
                           properties:
                             rate:
                               type: string
-                              description: Bits per second.
+                              description: The maximum rate, in bits per second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3737,7 +3737,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once. The default is half a second of the rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3747,11 +3747,11 @@ spec:
                             - rate
                         egress:
                           type: object
-                          description: The limit for what leaves.
+                          description: The rate limit for outgoing traffic to external networks.
                           properties:
                             rate:
                               type: string
-                              description: Bits per second.
+                              description: The maximum rate, in bits per second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3759,7 +3759,7 @@ spec:
                                   messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                             burst:
                               type: string
-                              description: Bits that may pass at once. The default is half a second of the rate.
+                              description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                               maxLength: 32
                               x-kubernetes-validations:
                                 - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -3775,7 +3775,7 @@ spec:
                       message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
                 sharedVpc:
                   type: string
-                  description: A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
+                  description: An existing Vpc in which the controller creates the Subnets of all VpcClaims of this class. The Subnets of different VpcClaims are still isolated from each other. If omitted, each VpcClaim gets its own Vpc.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3783,7 +3783,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: Who else may open connections into the Subnets in a shared Vpc.
+                  description: "With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself."
                   maxItems: 16
                   items:
                     type: object
@@ -3791,7 +3791,7 @@ spec:
                     properties:
                       subnet:
                         type: string
-                        description: All addresses of this Subnet of the same Vpc.
+                        description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3799,7 +3799,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       cidr:
                         type: string
-                        description: All addresses of this range.
+                        description: Allows connections from all addresses of this range.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -3849,23 +3849,23 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
+                  description: Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
                   enum:
                     - All
                     - Additional
                 grants:
                   type: object
-                  description: What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+                  description: Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
                   properties:
                     nodeEgress:
                       type: boolean
-                      description: "Lets the Subnets of a claim use egress: Nodes."
+                      description: "Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet."
                     exposedServices:
                       type: boolean
                       description: Lets a claim expose Services of its namespace at their NodePorts.
                     sharedServices:
                       type: object
-                      description: Lets a claim share Services of its namespace with these clients.
+                      description: Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
                       properties:
                         namespaceSelector:
                           type: object
@@ -3954,7 +3954,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -3975,7 +3975,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -4008,13 +4008,13 @@ spec:
                   minimum: -1
                 claims:
                   type: integer
-                  description: The number of granted claims.
+                  description: The number of VpcClaims that have received a network from this class.
                   format: int32
                   minimum: 0
                   maximum: 1000000
                 released:
                   type: array
-                  description: The ranges of the claims that were deleted last; they are given out after all others.
+                  description: The ranges of recently deleted VpcClaims. The controller reuses them only when no other range is free.
                   maxItems: 128
                   items:
                     type: string
@@ -4120,7 +4120,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+                  description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -4129,7 +4129,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                        description: A short name for the Subnet. The Subnet object is named NAMESPACE--CLAIM--NAME, from the VpcClaim's namespace, the VpcClaim's name and this name.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4139,7 +4139,7 @@ spec:
                             message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                       podSelector:
                         type: object
-                        description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
+                        description: Selects the pods whose eth0 gets an address of this Subnet. If omitted, a pod uses the Subnet only if an IP object or a NetworkAttachment names the Subnet.
                         properties:
                           matchLabels:
                             type: object
@@ -4199,7 +4199,7 @@ spec:
                             x-kubernetes-list-type: atomic
                       priority:
                         type: integer
-                        description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
+                        description: If several Subnets select a pod, the pod gets the Subnet with the smallest priority. The default is 500.
                         format: int32
                         minimum: 0
                         maximum: 1000
@@ -4216,7 +4216,7 @@ spec:
                         maxItems: 2
                         items:
                           type: string
-                          description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                          description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: isCIDR(self)
@@ -4236,14 +4236,14 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
                         enum:
                           - Gateway
                           - Nodes
                           - None
                       allowFrom:
                         type: array
-                        description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
+                        description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
                         maxItems: 16
                         items:
                           type: string
@@ -4265,7 +4265,7 @@ spec:
                     - name
                 routes:
                   type: array
-                  description: Routes to pods or machines that forward, such as a VPN.
+                  description: Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
                   maxItems: 16
                   items:
                     type: object
@@ -4281,7 +4281,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       destination:
                         type: string
-                        description: The network behind the next hops.
+                        description: The destination range of the route.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -4293,7 +4293,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       nextHops:
                         type: array
-                        description: The routers that the packets go to.
+                        description: The addresses of the pods or virtual machines that forward the route's packets.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -4324,7 +4324,7 @@ spec:
                       message: "has two routes to one destination: write one with all next hops"
                 peers:
                   type: array
-                  description: The VpcClaims to peer with. A peering works while both claims name each other.
+                  description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
                   maxItems: 16
                   items:
                     type: object
@@ -4332,7 +4332,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: Its namespace.
+                        description: The namespace of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4340,7 +4340,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: Its name.
+                        description: The name of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4348,7 +4348,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                         maxLength: 160
                     required:
                       - namespace
@@ -4359,11 +4359,11 @@ spec:
                     - name
                 allocated:
                   type: object
-                  description: The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
+                  description: The ranges and addresses that the controller has allocated to this VpcClaim. They are in the spec so that backups include them. If you write values here yourself, the controller treats them as a request for these ranges and addresses.
                   properties:
                     subnets:
                       type: array
-                      description: The ranges of each Subnet.
+                      description: The address ranges that are allocated to each Subnet of the VpcClaim.
                       maxItems: 16
                       items:
                         type: object
@@ -4371,7 +4371,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the entry in subnets.
+                            description: The Subnet's short name, as in spec.subnets.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4379,12 +4379,12 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           cidrs:
                             type: array
-                            description: One range of each family.
+                            description: The Subnet's ranges, at most one for IPv4 and one for IPv6.
                             minItems: 1
                             maxItems: 2
                             items:
                               type: string
-                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: isCIDR(self)
@@ -4404,7 +4404,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range. The default is the first one.
+                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4426,7 +4426,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     addresses:
                       type: array
-                      description: The Gateway's addresses; a new Gateway gets them if they are free.
+                      description: The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
                       maxItems: 8
                       items:
                         type: string
@@ -4443,7 +4443,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peers:
                       type: array
-                      description: The identities to which consent was given.
+                      description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid.
                       maxItems: 16
                       items:
                         type: object
@@ -4451,7 +4451,7 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4459,7 +4459,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4467,7 +4467,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                             maxLength: 160
                         required:
                           - namespace
@@ -4478,7 +4478,7 @@ spec:
                         - name
                 exposedServices:
                   type: array
-                  description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                  description: The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
                   maxItems: 16
                   items:
                     type: string
@@ -4491,7 +4491,7 @@ spec:
                   x-kubernetes-list-type: set
                 sharedServices:
                   type: array
-                  description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                  description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
                   maxItems: 16
                   items:
                     type: string
@@ -4508,7 +4508,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -4529,7 +4529,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -4562,14 +4562,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 peers:
                   type: array
-                  description: The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+                  description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. This is a copy of spec.allocated.peers, because kubectl replace would erase that field.
                   maxItems: 16
                   items:
                     type: object
@@ -4577,7 +4577,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: Its namespace.
+                        description: The namespace of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4585,7 +4585,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: Its name.
+                        description: The name of the other VpcClaim.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4593,7 +4593,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                         maxLength: 160
                     required:
                       - namespace
@@ -4604,23 +4604,23 @@ spec:
                     - name
                 class:
                   type: string
-                  description: The VpcClass.
+                  description: The VpcClass that provides the ranges and limits for this VpcClaim.
                   maxLength: 253
                 vpc:
                   type: string
-                  description: The name of the Vpc.
+                  description: The name of the Vpc that contains this VpcClaim's Subnets.
                   maxLength: 253
                 subnetsUsed:
                   type: string
-                  description: The Subnets of the namespace and its limit, for kubectl get.
+                  description: The number of Subnets that the namespace has claimed, and its quota of Subnets, as kubectl get shows them.
                   maxLength: 253
                 ranges:
                   type: string
-                  description: The first range and the number of the others, for kubectl get.
+                  description: "A summary of the VpcClaim's address ranges for kubectl get: the first range, and how many more there are."
                   maxLength: 253
                 subnets:
                   type: array
-                  description: The Subnets.
+                  description: The Subnets that the controller has created for this VpcClaim.
                   maxItems: 16
                   items:
                     type: object
@@ -4628,15 +4628,15 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The name of the entry.
+                        description: The Subnet's short name, as in spec.subnets.
                         maxLength: 253
                       subnet:
                         type: string
-                        description: The name for IPs and NetworkAttachments.
+                        description: The full name of the Subnet object. Use this name in IP objects and NetworkAttachments.
                         maxLength: 253
                       cidrs:
                         type: array
-                        description: Its ranges.
+                        description: The Subnet's address ranges.
                         maxItems: 2
                         items:
                           type: string
@@ -4645,7 +4645,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       gateways:
                         type: array
-                        description: The router's addresses.
+                        description: The addresses of the pods' default gateway in this Subnet.
                         maxItems: 2
                         items:
                           type: string
@@ -4658,17 +4658,17 @@ spec:
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -4681,17 +4681,17 @@ spec:
                         properties:
                           total:
                             type: string
-                            description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                            description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           used:
                             type: string
-                            description: Addresses that IPs hold.
+                            description: The number of addresses that are allocated or reserved.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           available:
                             type: string
-                            description: Addresses that can be given now.
+                            description: The number of free addresses.
                             pattern: ^(0|[1-9][0-9]*)$
                             maxLength: 39
                           lastAllocated:
@@ -4705,11 +4705,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 externalSubnet:
                   type: string
-                  description: The External Subnet for floating addresses.
+                  description: The External Subnet from which the team can request floating IPs.
                   maxLength: 253
                 addresses:
                   type: array
-                  description: The addresses with which pods leave.
+                  description: The source addresses that external hosts see when the VpcClaim's pods connect to them.
                   maxItems: 8
                   items:
                     type: string
@@ -4722,19 +4722,19 @@ spec:
                   properties:
                     claims:
                       type: integer
-                      description: VpcClaims.
+                      description: The maximum number of VpcClaims in a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     subnets:
                       type: integer
-                      description: Subnets of all its claims.
+                      description: The maximum number of Subnets, over all VpcClaims of a namespace.
                       format: int32
                       minimum: 0
                       maximum: 1000
                     ipv4Addresses:
                       type: integer
-                      description: The sum of the sizes of their IPv4 ranges.
+                      description: The maximum total size of the IPv4 ranges of a namespace's Subnets, as a number of addresses.
                       format: int32
                       minimum: 0
                       maximum: 16777216
@@ -4750,15 +4750,15 @@ spec:
                     - ipv4Addresses
                 granted:
                   type: object
-                  description: What was accepted last; it stays in force while an edit is refused.
+                  description: The last version of the spec that the controller accepted. If the controller rejects a later edit, this version stays in effect.
                   properties:
                     class:
                       type: string
-                      description: The VpcClass.
+                      description: The VpcClass that provides the ranges and limits for this VpcClaim.
                       maxLength: 253
                     ranges:
                       type: array
-                      description: The ranges of each Subnet.
+                      description: The address ranges that are allocated to each Subnet of the VpcClaim.
                       maxItems: 16
                       items:
                         type: object
@@ -4766,7 +4766,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the entry in subnets.
+                            description: The Subnet's short name, as in spec.subnets.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4774,12 +4774,12 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           cidrs:
                             type: array
-                            description: One range of each family.
+                            description: The Subnet's ranges, at most one for IPv4 and one for IPv6.
                             minItems: 1
                             maxItems: 2
                             items:
                               type: string
-                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: isCIDR(self)
@@ -4799,7 +4799,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The router's address in each range. The default is the first one.
+                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4821,7 +4821,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+                      description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -4830,7 +4830,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The Subnet gets the name NAMESPACE--CLAIM--NAME.
+                            description: A short name for the Subnet. The Subnet object is named NAMESPACE--CLAIM--NAME, from the VpcClaim's namespace, the VpcClaim's name and this name.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -4840,7 +4840,7 @@ spec:
                                 message: "has two dashes in a row, which separate the parts of a Subnet's name: write one"
                           podSelector:
                             type: object
-                            description: The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
+                            description: Selects the pods whose eth0 gets an address of this Subnet. If omitted, a pod uses the Subnet only if an IP object or a NetworkAttachment names the Subnet.
                             properties:
                               matchLabels:
                                 type: object
@@ -4900,7 +4900,7 @@ spec:
                                 x-kubernetes-list-type: atomic
                           priority:
                             type: integer
-                            description: Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
+                            description: If several Subnets select a pod, the pod gets the Subnet with the smallest priority. The default is 500.
                             format: int32
                             minimum: 0
                             maximum: 1000
@@ -4917,7 +4917,7 @@ spec:
                             maxItems: 2
                             items:
                               type: string
-                              description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                              description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                               maxLength: 64
                               x-kubernetes-validations:
                                 - rule: isCIDR(self)
@@ -4937,14 +4937,14 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: "Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc."
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
                             enum:
                               - Gateway
                               - Nodes
                               - None
                           allowFrom:
                             type: array
-                            description: The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
+                            description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
                             maxItems: 16
                             items:
                               type: string
@@ -4966,7 +4966,7 @@ spec:
                         - name
                     routes:
                       type: array
-                      description: Routes to pods or machines that forward, such as a VPN.
+                      description: Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
                       maxItems: 16
                       items:
                         type: object
@@ -4982,7 +4982,7 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           destination:
                             type: string
-                            description: The network behind the next hops.
+                            description: The destination range of the route.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isCIDR(self)
@@ -4994,7 +4994,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           nextHops:
                             type: array
-                            description: The routers that the packets go to.
+                            description: The addresses of the pods or virtual machines that forward the route's packets.
                             minItems: 1
                             maxItems: 8
                             items:
@@ -5025,7 +5025,7 @@ spec:
                           message: "has two routes to one destination: write one with all next hops"
                     peers:
                       type: array
-                      description: The VpcClaims to peer with. A peering works while both claims name each other.
+                      description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
                       maxItems: 16
                       items:
                         type: object
@@ -5033,7 +5033,7 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: Its namespace.
+                            description: The namespace of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -5041,7 +5041,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           name:
                             type: string
-                            description: Its name.
+                            description: The name of the other VpcClaim.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -5049,7 +5049,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
                             maxLength: 160
                         required:
                           - namespace
@@ -5060,7 +5060,7 @@ spec:
                         - name
                     exposedServices:
                       type: array
-                      description: Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+                      description: The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
                       maxItems: 16
                       items:
                         type: string
@@ -5073,7 +5073,7 @@ spec:
                       x-kubernetes-list-type: set
                     sharedServices:
                       type: array
-                      description: Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+                      description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
                       maxItems: 16
                       items:
                         type: string
@@ -5202,7 +5202,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc."
+          description: The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod.
           properties:
             apiVersion:
               type: string
@@ -5238,7 +5238,7 @@ spec:
                       message: "can't be changed: create another IP for the other interface"
                 floating:
                   type: boolean
-                  description: "Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions."
+                  description: Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
                 virtual:
                   type: object
                   description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
@@ -5328,7 +5328,7 @@ spec:
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more"
                 mac:
                   type: string
-                  description: The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
+                  description: The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -5342,7 +5342,7 @@ spec:
                   properties:
                     kind:
                       type: string
-                      description: The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
+                      description: The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -5383,7 +5383,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                 attachment:
                   type: object
-                  description: How the pod gets this interface; only the controller writes it.
+                  description: The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
                   properties:
                     name:
                       type: string
@@ -5391,7 +5391,7 @@ spec:
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: "On the IP of eth0: the additional interfaces that the pod gets together with it."
+                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
                       maxItems: 8
                       items:
                         type: string
@@ -5443,11 +5443,11 @@ spec:
                           message: "has a destination twice: write each destination once"
                     device:
                       type: object
-                      description: What the interface is instead of a virtual Ethernet pair.
+                      description: The device that backs the pod's interface, if it is not the usual veth pair.
                       properties:
                         resource:
                           type: string
-                          description: A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -5471,15 +5471,15 @@ spec:
                           message: "must say one thing: write either resource or vhostUser"
                 qos:
                   type: object
-                  description: Rates for the traffic of a floating address with the outside. The default is no limit.
+                  description: Rate limits for the external traffic of a floating IP. The default is no limit.
                   properties:
                     ingress:
                       type: object
-                      description: The limit for what comes from outside.
+                      description: The rate limit for incoming traffic from external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -5487,7 +5487,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -5497,11 +5497,11 @@ spec:
                         - rate
                     egress:
                       type: object
-                      description: The limit for what leaves.
+                      description: The rate limit for outgoing traffic to external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -5509,7 +5509,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -5534,7 +5534,7 @@ spec:
                   message: "can't be changed: only the controller writes it, when it creates the IP of a pod"
                 - rule: "!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))"
                   fieldPath: .virtual
-                  message: "moves between the pods of its podSelector and has their MAC addresses: remove target, floating and mac"
+                  message: "makes a virtual IP, which has no fixed pod and no MAC address of its own: remove target, floating and mac"
                 - rule: has(self.virtual) == has(oldSelf.virtual)
                   fieldPath: .virtual
                   message: "can't be added or removed: delete this IP, and create another one with the same addresses"
@@ -5559,7 +5559,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -5580,7 +5580,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -5613,7 +5613,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -5648,15 +5648,15 @@ spec:
                   maxLength: 253
                 migration:
                   type: object
-                  description: Where the running virtual machine is moving to; absent while it does not move.
+                  description: The destination of the virtual machine's live migration. The field is absent while no migration runs.
                   properties:
                     node:
                       type: string
-                      description: The node.
+                      description: The node to which the virtual machine is migrating.
                       maxLength: 253
                     pod:
                       type: string
-                      description: The pod that takes the machine over.
+                      description: The pod that will run the virtual machine after the migration.
                       maxLength: 253
                   required:
                     - node
@@ -5667,15 +5667,15 @@ spec:
                   maxLength: 317
                 gateway:
                   type: string
-                  description: The Gateway that answers for this address, if it is a floating one or Services use it, or through which a pod with a floating address answers.
+                  description: For a floating IP or a LoadBalancer address, the Gateway that receives the address's traffic. In the IP object of a pod that has a floating IP, the Gateway through which the pod's replies leave.
                   maxLength: 63
                 vpc:
                   type: string
-                  description: The Vpc into which this floating address leads.
+                  description: For a floating IP, the Vpc of the target pod.
                   maxLength: 63
                 holders:
                   type: array
-                  description: Who announced each address of a virtual IP last; an address that no selected pod holds is absent.
+                  description: For a virtual IP, the pod that most recently claimed each address by ARP or neighbour discovery. An address that no selected pod holds is not listed.
                   maxItems: 2
                   items:
                     type: object
@@ -5683,15 +5683,15 @@ spec:
                     properties:
                       address:
                         type: string
-                        description: The address.
+                        description: One address of the virtual IP.
                         maxLength: 39
                       pod:
                         type: string
-                        description: The pod, or the one that runs the virtual machine.
+                        description: The pod that holds the address, or the pod of the virtual machine that holds it.
                         maxLength: 253
                       node:
                         type: string
-                        description: Its node.
+                        description: The node of the pod that holds the address.
                         maxLength: 253
                     required:
                       - address
@@ -5700,11 +5700,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 translatedOn:
                   type: string
-                  description: The pod's node, if it translates this floating address in place of the Gateway's active node.
+                  description: The node of the target pod, if that node performs the NAT for this floating IP instead of the Gateway's active node.
                   maxLength: 253
                 egresses:
                   type: array
-                  description: The Egresses that apply to this address, in the order in which they apply; at most the first 64.
+                  description: The Egress objects that apply to outgoing traffic from this address, in order of precedence. At most 64 are listed.
                   maxItems: 64
                   items:
                     type: string
@@ -5722,7 +5722,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 attachment:
                   type: object
-                  description: How the pod gets this interface; only the controller writes it.
+                  description: The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
                   properties:
                     name:
                       type: string
@@ -5730,7 +5730,7 @@ spec:
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: "On the IP of eth0: the additional interfaces that the pod gets together with it."
+                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
                       maxItems: 8
                       items:
                         type: string
@@ -5782,11 +5782,11 @@ spec:
                           message: "has a destination twice: write each destination once"
                     device:
                       type: object
-                      description: What the interface is instead of a virtual Ethernet pair.
+                      description: The device that backs the pod's interface, if it is not the usual veth pair.
                       properties:
                         resource:
                           type: string
-                          description: A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -5878,7 +5878,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby.
+          description: A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys.
           properties:
             apiVersion:
               type: string
@@ -5904,13 +5904,13 @@ spec:
                       message: "can't be changed: create another Gateway in the other Vpc"
                 priority:
                   type: integer
-                  description: "The order among the Gateways that a Subnet names: the smaller number wins, equal ones share the flows."
+                  description: If a Subnet names several Gateways, its traffic uses the ready Gateway with the smallest priority. Gateways with the same priority share the traffic.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 external:
                   type: object
-                  description: The External Subnet, and the addresses of the Gateway in it.
+                  description: "How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address."
                   properties:
                     subnet:
                       type: string
@@ -5924,7 +5924,7 @@ spec:
                           message: "can't be changed: create another Gateway on the other Subnet"
                     addresses:
                       type: array
-                      description: The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
+                      description: The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -5963,14 +5963,14 @@ spec:
                       x-kubernetes-list-type: set
                     bfd:
                       type: string
-                      description: Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway.
+                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address.
                       default: Disabled
                       enum:
                         - Enabled
                         - Disabled
                     nodeAddress:
                       type: boolean
-                      description: "Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed."
+                      description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
                   x-kubernetes-validations:
                     - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                       message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
@@ -5989,13 +5989,13 @@ spec:
                     - Distributed
                 placement:
                   type: object
-                  description: Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+                  description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
                   default:
                     replicas: 2
                   properties:
                     nodeSelector:
                       type: object
-                      description: Selects nodes by their labels. The default is all.
+                      description: Selects the candidate nodes by their labels. The default is all nodes.
                       properties:
                         matchLabels:
                           type: object
@@ -6055,13 +6055,13 @@ spec:
                           x-kubernetes-list-type: atomic
                     replicas:
                       type: integer
-                      description: The number of nodes that can carry the traffic, the active one included.
+                      description: The number of nodes that run the Gateway. One of them is active, and the others are standbys.
                       default: 2
                       minimum: 1
                       maximum: 5
                     preferredNodes:
                       type: array
-                      description: The preferred nodes, the most preferred first.
+                      description: The nodes to use if possible, in order of preference.
                       maxItems: 5
                       items:
                         type: string
@@ -6077,7 +6077,7 @@ spec:
                           message: "holds a node twice: write each once"
                     failback:
                       type: string
-                      description: "Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always."
+                      description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
                       enum:
                         - Always
                         - Never
@@ -6087,11 +6087,11 @@ spec:
                   properties:
                     ingress:
                       type: object
-                      description: The limit for what comes from outside.
+                      description: The rate limit for incoming traffic from external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -6099,7 +6099,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -6109,11 +6109,11 @@ spec:
                         - rate
                     egress:
                       type: object
-                      description: The limit for what leaves.
+                      description: The rate limit for outgoing traffic to external networks.
                       properties:
                         rate:
                           type: string
-                          description: Bits per second.
+                          description: The maximum rate, in bits per second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -6121,7 +6121,7 @@ spec:
                               messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                         burst:
                           type: string
-                          description: Bits that may pass at once. The default is half a second of the rate.
+                          description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                           maxLength: 32
                           x-kubernetes-validations:
                             - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -6135,10 +6135,10 @@ spec:
               x-kubernetes-validations:
                 - rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'"
                   fieldPath: .qos
-                  message: "can't be used with floatingAddresses: Distributed, because each node would allow the whole rate: remove one of the two"
+                  message: "can't be used with floatingAddresses: Distributed, because each node would apply the limit separately: remove one of the two"
                 - rule: "!has(self.qos) || self.external.bfd != 'Enabled'"
                   fieldPath: .qos
-                  message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two"
+                  message: "can't be used with external.bfd, because the rate limit could drop BFD packets: remove one of the two"
                 - rule: "!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)"
                   fieldPath: .qos
                   message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet"
@@ -6148,7 +6148,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -6169,7 +6169,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -6202,14 +6202,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: Its addresses, the router's first; with external.nodeAddress, the InternalIPs of the active node.
+                  description: The Gateway's external addresses, beginning with the default addresses for SNAT. With external.nodeAddress, these are the InternalIPs of the active node.
                   maxItems: 8
                   items:
                     type: string
@@ -6222,7 +6222,7 @@ spec:
                   maxLength: 253
                 link:
                   type: integer
-                  description: The permanent number of the link to the router of its Vpc, from which the addresses of that link follow.
+                  description: An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
                   minimum: 0
                   maximum: 4095
                 standby:
@@ -6231,11 +6231,11 @@ spec:
                   minimum: 0
                 subnets:
                   type: integer
-                  description: How many Subnets leave through it.
+                  description: How many Subnets send their outgoing traffic through this Gateway.
                   minimum: 0
                 nodes:
                   type: array
-                  description: The nodes on which it is placed, and those that are selected but cannot carry it.
+                  description: The Gateway's active and standby nodes, and the selected nodes that are unable to run the Gateway.
                   maxItems: 16
                   items:
                     type: object
@@ -6243,11 +6243,11 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The node.
+                        description: The name of the node.
                         maxLength: 253
                       state:
                         type: string
-                        description: "Active: carries the traffic; Standby: ready to take over; Down: cannot carry it."
+                        description: An Active node carries the Gateway's traffic, a Standby node is ready to take over, and a Down node is unable to carry the traffic.
                         enum:
                           - Active
                           - Standby
@@ -6349,7 +6349,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets.
+          description: Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets.
           properties:
             apiVersion:
               type: string
@@ -6509,7 +6509,7 @@ spec:
                   x-kubernetes-list-type: set
                 gateways:
                   type: array
-                  description: The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
+                  description: The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
                   minItems: 1
                   maxItems: 4
                   items:
@@ -6523,14 +6523,14 @@ spec:
                   x-kubernetes-list-type: set
                 snat:
                   type: string
-                  description: Whether packets leave with an address of the Gateway; with Disabled they keep the pod's own address, to which hosts outside can then connect.
+                  description: Whether the Gateway replaces the pods' source address with its own address. With Disabled, packets keep the pod's address, and external hosts can connect to that address.
                   default: Enabled
                   enum:
                     - Enabled
                     - Disabled
                 snatService:
                   type: object
-                  description: A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+                  description: A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
                   properties:
                     namespace:
                       type: string
@@ -6591,7 +6591,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -6612,7 +6612,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -6645,14 +6645,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 vpc:
                   type: string
-                  description: The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
+                  description: The Vpc of the Egress's Gateways and pods. The field is absent until a Gateway has carried the Egress's traffic for the first time.
                   maxLength: 63
                 gateways:
                   type: array
@@ -6664,7 +6664,7 @@ spec:
                   x-kubernetes-list-type: set
                 addresses:
                   type: array
-                  description: The source addresses.
+                  description: The source addresses that external hosts see for the selected pods.
                   maxItems: 8
                   items:
                     type: string
@@ -6680,7 +6680,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods that leave by another path, for example because another Egress has a smaller priority.
+                      description: The number of selected pods for which another setting overrides this Egress, such as an Egress with a smaller priority.
                       minimum: 0
               default:
                 conditions:
@@ -6767,7 +6767,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Gives selected pods of its namespace an additional network interface, or a device as eth0.
+          description: Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0.
           properties:
             apiVersion:
               type: string
@@ -6783,7 +6783,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: The pods of this namespace, by their labels; {} selects all.
+                  description: Selects the pods of this namespace that get the interface. {} selects all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -6843,7 +6843,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
+                  description: The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'
@@ -6860,13 +6860,13 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 priority:
                   type: integer
-                  description: "The order among NetworkAttachments that give a pod the same interface: the smaller number wins."
+                  description: If several NetworkAttachments give a pod an interface with the same name, the one with the smallest priority applies.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 provision:
                   type: string
-                  description: "WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name."
+                  description: When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose.
                   default: WithPod
                   enum:
                     - WithPod
@@ -6916,7 +6916,7 @@ spec:
                       message: "has a destination twice: write each destination once"
                 services:
                   type: array
-                  description: Services of this namespace, without a selector, whose endpoints are this interface of the pods; the controller writes their EndpointSlices.
+                  description: Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
                   maxItems: 16
                   items:
                     type: string
@@ -6933,7 +6933,7 @@ spec:
                   properties:
                     resource:
                       type: string
-                      description: A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+                      description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
                       maxLength: 317
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -6964,13 +6964,13 @@ spec:
                   message: "is required for an additional interface: write the name of a Subnet"
                 - rule: self.interface != 'eth0' || (has(self.device) && has(self.device.resource) && !has(self.subnet) && !has(self.routes) && self.provision == 'WithPod')
                   fieldPath: .interface
-                  message: "is the interface that every pod has: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision"
+                  message: "is eth0, which every pod has already: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision"
                 - rule: self.interface != 'eth0' || !has(self.services)
                   fieldPath: .services
                   message: "is for additional interfaces: remove services, and give the Service a selector, which leads to eth0"
                 - rule: self.provision == 'WithPod' || !has(self.routes) || self.routes.all(r, !isCIDR(r.destination) || cidr(r.destination).prefixLength() > 0)
                   fieldPath: .routes
-                  message: "has a default route, which an interface on request can't take from eth0: remove it, or write provision: WithPod"
+                  message: "has a default route, which an interface with provision: OnRequest can't have: remove it, or write provision: WithPod"
                 - rule: "!has(self.device) || !has(self.device.vhostUser) || (!has(self.routes) && self.provision == 'WithPod')"
                   fieldPath: .device
                   message: "has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision"
@@ -6980,7 +6980,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -7001,7 +7001,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -7034,7 +7034,7 @@ spec:
                   minimum: -1
                 editedAt:
                   type: string
-                  description: When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
                   format: date-time
                 pods:
                   type: object
@@ -7042,15 +7042,15 @@ spec:
                   properties:
                     attached:
                       type: integer
-                      description: Pods that have the interface.
+                      description: The number of pods that have the interface.
                       minimum: 0
                     pending:
                       type: integer
-                      description: Running pods without the interface, because they are older than this object; recreate them to add it.
+                      description: The number of running pods that lack the interface, because they started before this NetworkAttachment existed. Recreate these pods to add the interface.
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: Pods that get this interface from another NetworkAttachment.
+                      description: The number of selected pods that get an interface of this name from another NetworkAttachment instead.
                       minimum: 0
               default:
                 conditions:
@@ -7138,7 +7138,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Limits what each selected pod sends and receives, and marks what it sends.
+          description: Limits the bandwidth at which each selected pod sends and receives, and can set a DSCP mark on the packets that the pod sends.
           properties:
             apiVersion:
               type: string
@@ -7154,7 +7154,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: The pods of this namespace, by their labels; {} selects all.
+                  description: Selects the pods of this namespace to which the limits apply. {} selects all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -7232,7 +7232,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits. The default is half a second at the full rate.
+                      description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -7254,7 +7254,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     burst:
                       type: string
-                      description: The burst size in bits. The default is half a second at the full rate.
+                      description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                       maxLength: 32
                       x-kubernetes-validations:
                         - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -7272,7 +7272,7 @@ spec:
                       message: "burst needs rate: add rate, or remove burst"
                 rules:
                   type: array
-                  description: Limits and marks for part of the traffic, which then does not count against ingress and egress; the first matching rule applies.
+                  description: Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
                   maxItems: 32
                   items:
                     type: object
@@ -7294,7 +7294,7 @@ spec:
                           - Egress
                       cidrs:
                         type: array
-                        description: The peers' ranges. The default is every peer.
+                        description: The remote address ranges that the rule matches. The default is all addresses.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7354,7 +7354,7 @@ spec:
                             messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                       burst:
                         type: string
-                        description: The burst size in bits. The default is half a second at the full rate.
+                        description: The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
                         maxLength: 32
                         x-kubernetes-validations:
                           - rule: self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')
@@ -7362,10 +7362,10 @@ spec:
                             messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                       unlimited:
                         type: boolean
-                        description: No limit except the Subnet's.
+                        description: Exempts the matching traffic from this QoSPolicy's limits. A limit in the Subnet's spec.qos still applies.
                       dscp:
                         type: integer
-                        description: The DSCP value that packets get; Egress only.
+                        description: The DSCP value to set in matching packets. It is allowed only with the direction Egress.
                         minimum: 0
                         maximum: 47
                     required:
@@ -7397,7 +7397,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -7418,7 +7418,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -7451,15 +7451,15 @@ spec:
                   minimum: -1
                 pods:
                   type: object
-                  description: The pods that it selects.
+                  description: Counts of the pods that this QoSPolicy selects.
                   properties:
                     selected:
                       type: integer
-                      description: How many pods it selects.
+                      description: The number of pods that this QoSPolicy selects.
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: How many of them another policy of the same priority governs.
+                      description: The number of selected pods to which another QoSPolicy with the same priority applies instead.
                       minimum: 0
               default:
                 conditions:
@@ -7535,7 +7535,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "Interfaces of pods that accept only the traffic that the rules allow. Rules of other groups can name the group, in any namespace. NetworkPolicies add to it: a packet passes if either allows it."
+          description: A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it.
           properties:
             apiVersion:
               type: string
@@ -7551,7 +7551,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: Selects pods of this namespace; an empty selector selects all, absent means none.
+                  description: Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
                   properties:
                     matchLabels:
                       type: object
@@ -7624,7 +7624,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
+                  description: Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
                   properties:
                     matchLabels:
                       type: object
@@ -7684,7 +7684,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 ingress:
                   type: array
-                  description: The connections that members accept. The default is none.
+                  description: The connections that the group's members accept. If omitted, the group allows no incoming connections.
                   maxItems: 32
                   items:
                     type: object
@@ -7700,7 +7700,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections. The default is everybody.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7709,7 +7709,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup, whose members are the peers, if they are in the same Vpc or in a peered one.
+                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7789,7 +7789,7 @@ spec:
                     - name
                 egress:
                   type: array
-                  description: "The connections that members may open: an empty list allows none, absent means that the group does not limit them."
+                  description: The connections that the group's members may open. An empty list allows none. If omitted, the group does not restrict outgoing connections.
                   maxItems: 32
                   items:
                     type: object
@@ -7805,7 +7805,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The other ends of the connections. The default is everybody.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7814,7 +7814,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup, whose members are the peers, if they are in the same Vpc or in a peered one.
+                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7904,7 +7904,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -7925,7 +7925,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -7958,7 +7958,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -8069,7 +8069,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: The pods of this namespace, by their labels; {} selects all.
+                  description: Selects the pods of this namespace whose traffic is copied. {} selects all pods.
                   properties:
                     matchLabels:
                       type: object
@@ -8129,7 +8129,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 direction:
                   type: string
-                  description: "The direction of the copied packets, seen from the pods: Ingress is what they receive."
+                  description: Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send.
                   default: Both
                   enum:
                     - Ingress
@@ -8137,15 +8137,15 @@ spec:
                     - Both
                 sink:
                   type: object
-                  description: "Where the copies go: exactly one of its fields."
+                  description: The destination of the copied packets. Set exactly one of its fields.
                   properties:
                     nodeInterface:
                       type: object
-                      description: An interface on the pods' nodes, which tcpdump shows; needs spec.mirroring.nodeInterfaces of the NetworkConfig.
+                      description: Sends the copies to an interface on each pod's node, where you can capture them with tcpdump. The NetworkConfig must permit this in spec.mirroring.nodeInterfaces.
                       properties:
                         name:
                           type: string
-                          description: The interface's name, which no other session has.
+                          description: The name of the interface, which no other MirrorSession may use.
                           default: mirror0
                           maxLength: 32
                           x-kubernetes-validations:
@@ -8153,7 +8153,7 @@ spec:
                               message: "is not a name for a mirror: write mirror and a number, for example mirror0"
                     pod:
                       type: object
-                      description: A pod of this namespace.
+                      description: Sends the copies to a pod of this namespace.
                       properties:
                         name:
                           type: string
@@ -8167,7 +8167,7 @@ spec:
                         - name
                     gre:
                       type: object
-                      description: A collector that takes GRE; needs spec.mirroring.collectors of the NetworkConfig.
+                      description: Sends the copies to a collector through a GRE tunnel. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
                       properties:
                         remote:
                           type: string
@@ -8191,7 +8191,7 @@ spec:
                         - remote
                     erspan:
                       type: object
-                      description: A collector that takes ERSPAN; needs spec.mirroring.collectors of the NetworkConfig.
+                      description: Sends the copies to a collector by ERSPAN. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
                       properties:
                         remote:
                           type: string
@@ -8207,7 +8207,7 @@ spec:
                               message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                         index:
                           type: integer
-                          description: The ERSPAN session, which the collector sees; sessions to one collector need different ones.
+                          description: The ERSPAN session ID that the collector sees. MirrorSessions that send to the same collector need different IDs.
                           default: 1
                           minimum: 1
                           maximum: 1023
@@ -8233,7 +8233,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -8254,7 +8254,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -8287,26 +8287,26 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 startedAt:
                   type: string
-                  description: When it began.
+                  description: When the MirrorSession began.
                   format: date-time
                 expiresAt:
                   type: string
-                  description: When it ends.
+                  description: When the MirrorSession ends.
                   format: date-time
                 pods:
                   type: integer
-                  description: How many pods it mirrors.
+                  description: The number of pods whose traffic is copied.
                   minimum: 0
                 nodes:
                   type: array
-                  description: The nodes of these pods, the first 16.
+                  description: The nodes on which the mirrored pods run, at most 16.
                   maxItems: 16
                   items:
                     type: string
@@ -8315,7 +8315,7 @@ spec:
                   x-kubernetes-list-type: set
                 nodeCount:
                   type: integer
-                  description: How many nodes these pods are on.
+                  description: The number of nodes on which the mirrored pods run.
                   minimum: 0
                 sink:
                   type: string
@@ -8323,20 +8323,20 @@ spec:
                   maxLength: 253
                 mechanism:
                   type: string
-                  description: What copies the packets; absent while nothing is copied.
+                  description: The mechanism that copies the packets. The field is absent while nothing is copied.
                   enum:
                     - OpenVSwitch
                 relay:
                   type: object
-                  description: How the nodes send copies to the node of the sink pod.
+                  description: The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
                   properties:
                     node:
                       type: string
-                      description: The node of the sink pod.
+                      description: The node of the pod that receives the copies.
                       maxLength: 253
                     address:
                       type: string
-                      description: The address of that node's tunnels.
+                      description: The tunnel address of the node that receives the copies.
                       maxLength: 39
                     key:
                       type: integer
@@ -8438,7 +8438,7 @@ spec:
               properties:
                 subnet:
                   type: string
-                  description: The External Subnet that the addresses come from; a Gateway of the Service's Vpc on this Subnet serves them.
+                  description: The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -8464,7 +8464,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 ranges:
                   type: array
-                  description: Single addresses, or the first and last of a range.
+                  description: The pool's addresses, each written as a single address or as a range FIRST-LAST.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -8486,7 +8486,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceSelector:
                   type: object
-                  description: The Services that may have an address from here, by their labels. The default is all.
+                  description: Selects the Services that may get an address from this pool. The default is all Services.
                   properties:
                     matchLabels:
                       type: object
@@ -8546,7 +8546,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 namespaceSelector:
                   type: object
-                  description: The namespaces whose Services may have an address from here, by their labels. The default is all.
+                  description: Selects the namespaces whose Services may get an address from this pool. The default is all namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -8609,7 +8609,7 @@ spec:
                   description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: What one namespace may take from cidrs and ranges. The default is no limit.
+                  description: Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer
@@ -8635,7 +8635,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -8656,7 +8656,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -8693,17 +8693,17 @@ spec:
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -8716,17 +8716,17 @@ spec:
                   properties:
                     total:
                       type: string
-                      description: "Addresses that can be given: all of the range but network, broadcast, router and excluded ones."
+                      description: The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     used:
                       type: string
-                      description: Addresses that IPs hold.
+                      description: The number of addresses that are allocated or reserved.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     available:
                       type: string
-                      description: Addresses that can be given now.
+                      description: The number of free addresses.
                       pattern: ^(0|[1-9][0-9]*)$
                       maxLength: 39
                     lastAllocated:
@@ -8735,7 +8735,7 @@ spec:
                       maxLength: 39
                 ranges:
                   type: array
-                  description: The networks and ranges from which Services get addresses; they stay while an edit of the spec is refused.
+                  description: The ranges from which Services currently get addresses. If the controller rejects an edit of the spec, the previous ranges stay in effect.
                   maxItems: 80
                   items:
                     type: string
@@ -8815,7 +8815,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge.
+          description: A physical (underlay) network, and the NIC that connects each node to it. Subnetes connects that NIC to an Open vSwitch bridge.
           properties:
             apiVersion:
               type: string
@@ -8831,10 +8831,10 @@ spec:
               properties:
                 staticRoutes:
                   type: boolean
-                  description: Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+                  description: Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
                 uplinks:
                   type: array
-                  description: "The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected."
+                  description: The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -8843,7 +8843,7 @@ spec:
                     properties:
                       nodeSelector:
                         type: object
-                        description: The nodes, by their labels. The default is all.
+                        description: Selects the nodes that use this entry. The default is all nodes.
                         properties:
                           matchLabels:
                             type: object
@@ -8903,17 +8903,17 @@ spec:
                             x-kubernetes-list-type: atomic
                       interface:
                         type: string
-                        description: The NIC.
+                        description: The node's NIC that is connected to the physical network.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       routed:
                         type: boolean
-                        description: Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+                        description: If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
                       shared:
                         type: boolean
-                        description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
                     x-kubernetes-validations:
                       - rule: has(self.interface) != (has(self.routed) && self.routed)
                         message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
@@ -8944,7 +8944,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -8965,7 +8965,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -9002,15 +9002,15 @@ spec:
                   properties:
                     total:
                       type: integer
-                      description: Nodes that are selected.
+                      description: The number of nodes that should be connected to the physical network.
                       minimum: 0
                     ready:
                       type: integer
-                      description: Nodes whose bridge and NIC are in place.
+                      description: The number of nodes that are connected to the physical network.
                       minimum: 0
                 failing:
                   type: array
-                  description: Nodes that are selected and not connected.
+                  description: The nodes that should be connected to the physical network, but are not.
                   maxItems: 16
                   items:
                     type: object
@@ -9018,11 +9018,11 @@ spec:
                     properties:
                       node:
                         type: string
-                        description: The node.
+                        description: The name of the node.
                         maxLength: 253
                       reason:
                         type: string
-                        description: The state that the NodeNetwork shows.
+                        description: Why the node is not connected, as its NodeNetwork reports in status.providerNetworks.
                         maxLength: 63
                     required:
                       - node
@@ -9116,7 +9116,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: BGP sessions between nodes and routers, in which the nodes announce addresses of the cluster and learn routes for their Vpcs.
+          description: Configures BGP sessions between nodes and your routers. The nodes announce addresses of the cluster, and can learn routes for the pods' outgoing traffic.
           properties:
             apiVersion:
               type: string
@@ -9132,7 +9132,7 @@ spec:
               properties:
                 nodeSelector:
                   type: object
-                  description: The nodes, by their labels. The default is all.
+                  description: Selects the nodes that open BGP sessions. The default is all nodes.
                   properties:
                     matchLabels:
                       type: object
@@ -9192,13 +9192,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 localASN:
                   type: integer
-                  description: The AS number of the nodes, unless a NodeNetwork has its own.
+                  description: The AS number of the nodes. A node's NodeNetwork can override it with spec.bgp.localASN.
                   format: int64
                   minimum: 1
                   maximum: 4294967294
                   x-kubernetes-validations:
                     - rule: self != 23456
-                      message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
+                      message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                 routers:
                   type: array
                   description: The routers with which each of the nodes has a session.
@@ -9210,7 +9210,7 @@ spec:
                     properties:
                       address:
                         type: string
-                        description: The router's address; the session carries routes of this family.
+                        description: The router's address. The session carries only routes of the same address family, IPv4 or IPv6.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isIP(self)
@@ -9222,14 +9222,14 @@ spec:
                             message: "is a loopback, multicast, broadcast or unspecified address: write an address that packets can be sent to, for example 10.1.0.10 or fe80::1"
                       interface:
                         type: string
-                        description: The node's NIC at whose other end the router is (BGP unnumbered); the session carries both families.
+                        description: The node's NIC that is connected directly to the router (BGP unnumbered). The session carries both IPv4 and IPv6 routes.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       defaultGateway:
                         type: string
-                        description: The next hop of each node's own default route in this family.
+                        description: Makes each node open a session with its own default gateway of this address family.
                         enum:
                           - IPv4
                           - IPv6
@@ -9241,10 +9241,10 @@ spec:
                         maximum: 4294967294
                         x-kubernetes-validations:
                           - rule: self != 23456
-                            message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
+                            message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                       maxHops:
                         type: integer
-                        description: How many hops away the router may be. If omitted, it is a neighbour.
+                        description: How many hops away the router may be (multihop BGP). If omitted, the router must be directly connected.
                         minimum: 2
                         maximum: 255
                     x-kubernetes-validations:
@@ -9265,7 +9265,7 @@ spec:
                       message: "names a router twice: remove one of the entries"
                 passwordKey:
                   type: string
-                  description: The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
+                  description: The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[-._A-Za-z0-9]+$')
@@ -9285,7 +9285,7 @@ spec:
                   maximum: 3600
                 announce:
                   type: array
-                  description: The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
+                  description: The prefixes that the nodes announce. If several entries cover a prefix, the first entry sets its BGP attributes, such as communities.
                   maxItems: 32
                   items:
                     type: object
@@ -9293,7 +9293,7 @@ spec:
                     properties:
                       loadBalancerIPPool:
                         type: string
-                        description: The addresses that Services have from this pool.
+                        description: Announces the addresses that Services have been assigned from this LoadBalancerIPPool.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -9301,7 +9301,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       subnet:
                         type: string
-                        description: The ranges of this Subnet.
+                        description: Announces the address ranges of this Subnet.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -9309,7 +9309,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       cidr:
                         type: string
-                        description: The addresses in this network that another controller gave to Services of type LoadBalancer.
+                        description: Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -9324,7 +9324,7 @@ spec:
                         description: Each node also announces the addresses of its own pods in the Subnet.
                       communities:
                         type: array
-                        description: The communities of these routes.
+                        description: The BGP communities that the nodes attach to the routes of this entry.
                         minItems: 1
                         maxItems: 8
                         items:
@@ -9337,13 +9337,13 @@ spec:
                         x-kubernetes-list-type: set
                       localPreference:
                         type: integer
-                        description: The local preference of these routes, which only iBGP routers get.
+                        description: The BGP local preference of this entry's routes. It is sent only to iBGP routers.
                         format: int64
                         minimum: 0
                         maximum: 4294967295
                       prepend:
                         type: integer
-                        description: How many more times the node's AS number stands in the path that eBGP routers get.
+                        description: How many extra times a node prepends its AS number to the AS path, which makes eBGP routers prefer other routes.
                         minimum: 1
                         maximum: 8
                     x-kubernetes-validations:
@@ -9363,7 +9363,7 @@ spec:
                   maximum: 10000000
                 learnExactly:
                   type: array
-                  description: The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+                  description: The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
                   maxItems: 32
                   items:
                     type: string
@@ -9380,7 +9380,7 @@ spec:
                   x-kubernetes-list-type: set
                 learn:
                   type: array
-                  description: The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
+                  description: The nodes accept BGP routes to destinations inside these networks, and use them for the pods' outgoing traffic. By default, the nodes accept no routes.
                   maxItems: 32
                   items:
                     type: string
@@ -9404,7 +9404,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -9425,7 +9425,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -9458,7 +9458,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -9469,11 +9469,11 @@ spec:
                   minimum: 0
                 sessions:
                   type: string
-                  description: How many sessions are established, of how many, for example 5/6.
+                  description: The number of established sessions and the total number of sessions, for example 5/6.
                   maxLength: 31
                 announced:
                   type: integer
-                  description: How many different prefixes the established sessions carry.
+                  description: How many different prefixes the nodes announce over established sessions.
                   minimum: 0
                 learnt:
                   type: integer
@@ -9481,7 +9481,7 @@ spec:
                   minimum: 0
                 prefixes:
                   type: array
-                  description: The first of the prefixes that the nodes are to announce.
+                  description: The prefixes that the nodes should announce. A long list is truncated.
                   maxItems: 16
                   items:
                     type: string
@@ -9490,7 +9490,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 failing:
                   type: array
-                  description: The first of the sessions that have a problem.
+                  description: The BGP sessions that have a problem. A long list is truncated.
                   maxItems: 16
                   items:
                     type: object
@@ -9498,26 +9498,26 @@ spec:
                     properties:
                       node:
                         type: string
-                        description: The node.
+                        description: The node whose session has the problem.
                         maxLength: 253
                       router:
                         type: string
-                        description: The router, as the spec names it.
+                        description: The router of the session, as it is written in spec.routers.
                         maxLength: 64
                       reason:
                         type: string
-                        description: The reason; absent while the node has not reported.
+                        description: Why the session does not work. The field is absent until the node has reported.
                         maxLength: 63
                       lastResort:
                         type: boolean
-                        description: Whether the node has lost its agent, and has a speaker that then makes its routes a last resort.
+                        description: True if the node's Subnetes agent is down, and the node's BGP speaker therefore lowers the preference of its routes so that routers choose other nodes.
                     required:
                       - node
                       - router
                   x-kubernetes-list-type: atomic
                 announcements:
                   type: array
-                  description: The pools and Subnets of spec.announce that are in effect, which agents read.
+                  description: The LoadBalancerIPPools and Subnets from spec.announce that the controller has accepted. The Subnetes agents on the nodes read this list to learn what to announce.
                   maxItems: 32
                   items:
                     type: object
@@ -9525,15 +9525,15 @@ spec:
                     properties:
                       loadBalancerIPPool:
                         type: string
-                        description: The pool.
+                        description: The name of the announced LoadBalancerIPPool.
                         maxLength: 63
                       subnet:
                         type: string
-                        description: The Subnet.
+                        description: The name of the announced Subnet.
                         maxLength: 63
                       ranges:
                         type: array
-                        description: Its networks and ranges.
+                        description: The address ranges of the announced pool or Subnet.
                         maxItems: 80
                         items:
                           type: string
@@ -9542,18 +9542,18 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: "Nodes: the selected nodes announce it; Gateways: only a node on which a routed Gateway is active does."
+                        description: Which nodes announce these ranges. With Nodes, all nodes that the BGPPeer selects do. With Gateways, only the active node of a routed Gateway does.
                         enum:
                           - Nodes
                           - Gateways
                       vni:
                         type: integer
-                        description: The VNI of a Subnet that is stretched by EVPN.
+                        description: The VXLAN network identifier of the Subnet, if EVPN extends the Subnet into your data centre's network.
                         minimum: 1
                         maximum: 16777215
                       gateways:
                         type: array
-                        description: The routed Gateways that carry a Subnet of pods.
+                        description: The routed Gateways through which the pods of the announced Subnet reach the outside.
                         maxItems: 8
                         items:
                           type: string
@@ -9562,7 +9562,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       nextHops:
                         type: array
-                        description: The addresses of the Gateways that routers are to send to; absent means the node itself.
+                        description: The addresses of Gateways that the nodes announce as the BGP next hop. If absent, the announcing node is the next hop.
                         maxItems: 8
                         items:
                           type: string
@@ -9649,7 +9649,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Reports to collectors which flows the nodes forward between pods, and to and from them, or what policies decide about them.
+          description: Exports flow records to IPFIX, sFlow or NetFlow collectors. The records describe either the pods' traffic, or the connections that policies allow and drop.
           properties:
             apiVersion:
               type: string
@@ -9681,7 +9681,7 @@ spec:
                     properties:
                       address:
                         type: string
-                        description: Its address, which the nodes reach.
+                        description: The collector's IP address, which the nodes must be able to reach.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isIP(self)
@@ -9693,7 +9693,7 @@ spec:
                             message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                       port:
                         type: integer
-                        description: Its UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
+                        description: The collector's UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
                         minimum: 1
                         maximum: 65535
                     required:
@@ -9702,7 +9702,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeSelector:
                   type: object
-                  description: The nodes that export, by their labels. The default is all.
+                  description: Selects the nodes that export flow records. The default is all nodes.
                   properties:
                     matchLabels:
                       type: object
@@ -9768,7 +9768,7 @@ spec:
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
+                  description: Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -9782,7 +9782,7 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: "The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive."
+                  description: "The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
@@ -9808,7 +9808,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -9829,7 +9829,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -9862,7 +9862,7 @@ spec:
                   minimum: -1
                 nodes:
                   type: integer
-                  description: How many nodes export.
+                  description: How many nodes export flow records.
                   minimum: 0
               default:
                 conditions:
@@ -9955,7 +9955,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: One node's settings and its state as its agent reports it. It has the Node's name.
+          description: The network settings of one node, and the status that the node's Subnetes agent reports. A NodeNetwork has the same name as its Node.
           properties:
             apiVersion:
               type: string
@@ -10006,13 +10006,13 @@ spec:
                         - VXLAN
                 gateway:
                   type: string
-                  description: "Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed."
+                  description: With Denied, no Gateway runs on this node, which is useful during maintenance. The default is Allowed.
                   enum:
                     - Allowed
                     - Denied
                 providerNetworks:
                   type: array
-                  description: The node's own uplinks of ProviderNetworks, which go before those that the ProviderNetworks name.
+                  description: The NICs that connect this node to physical networks. An entry overrides the NIC that the ProviderNetwork's spec.uplinks chooses for this node.
                   maxItems: 16
                   items:
                     type: object
@@ -10020,7 +10020,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The ProviderNetwork.
+                        description: The name of the ProviderNetwork.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -10028,14 +10028,14 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       interface:
                         type: string
-                        description: The node's NIC.
+                        description: The node's NIC that is connected to the physical network.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       shared:
                         type: boolean
-                        description: The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
                     required:
                       - name
                       - interface
@@ -10051,26 +10051,26 @@ spec:
                   properties:
                     localASN:
                       type: integer
-                      description: The node's AS number, which goes before that of its BGPPeers.
+                      description: The node's AS number, which overrides spec.localASN of the BGPPeers that select the node.
                       format: int64
                       minimum: 1
                       maximum: 4294967294
                       x-kubernetes-validations:
                         - rule: self != 23456
-                          message: "is reserved for routers that know only numbers of two bytes: write the real AS number"
+                          message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                 hardwareOffload:
                   type: string
-                  description: "Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise."
+                  description: With Enabled, Open vSwitch offloads packet forwarding to NICs that support it. The setting takes effect when Open vSwitch restarts. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
                   enum:
                     - Enabled
                     - Disabled
                 dpdk:
                   type: object
-                  description: Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+                  description: Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
                   properties:
                     cores:
                       type: array
-                      description: The numbers of the CPUs that poll for packets, each with one thread.
+                      description: The IDs of the CPUs that poll for packets. DPDK runs one thread on each of them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -10080,7 +10080,7 @@ spec:
                       x-kubernetes-list-type: set
                     memoryGiB:
                       type: integer
-                      description: The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
+                      description: The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
                       minimum: 1
                       maximum: 1024
                     maxSleepMicroseconds:
@@ -10108,7 +10108,7 @@ spec:
                               message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                         prefixLength:
                           type: integer
-                          description: The prefix length with which the NIC gets spec.tunnel.address.
+                          description: The prefix length of the NIC's IP address. The address itself comes from spec.tunnel.address.
                           minimum: 1
                           maximum: 127
                         mtu:
@@ -10143,7 +10143,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -10164,7 +10164,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -10201,7 +10201,7 @@ spec:
                   maxLength: 253
                 tunnel:
                   type: object
-                  description: The node's end of the tunnels as it is in effect.
+                  description: The settings that the node currently uses for its tunnels to other nodes.
                   properties:
                     address:
                       type: string
@@ -10209,21 +10209,21 @@ spec:
                       maxLength: 39
                     encapsulation:
                       type: string
-                      description: The encapsulation.
+                      description: The tunnel protocol.
                       enum:
                         - Geneve
                         - VXLAN
                     mtu:
                       type: integer
-                      description: The MTU of the interface that has the address.
+                      description: The MTU of the interface that has the node's tunnel address.
                       minimum: 0
                 encryption:
                   type: object
-                  description: The node's part in encryption; absent while that is off.
+                  description: The state of WireGuard encryption on this node. The field is absent while encryption is off.
                   properties:
                     phase:
                       type: string
-                      description: The phase that the node has applied.
+                      description: The phase of encryption that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
                       enum:
                         - Starting
                         - Enforced
@@ -10231,7 +10231,7 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: The revision in the status of the NetworkConfig that the node has applied.
+                      description: The latest value of the NetworkConfig's status.encryption.revision that the node has applied.
                       minimum: 0
                     keys:
                       type: array
@@ -10243,12 +10243,12 @@ spec:
                         properties:
                           generation:
                             type: integer
-                            description: The generation that the key belongs to.
+                            description: The key's sequence number, which increases with each key rotation.
                             minimum: 0
                             maximum: 9999
                           publicKey:
                             type: string
-                            description: The public key of WireGuard, in Base64.
+                            description: The node's WireGuard public key, in Base64.
                             maxLength: 44
                         required:
                           - generation
@@ -10256,11 +10256,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     confirmed:
                       type: string
-                      description: A digest of the newest keys of all Ready nodes, once the node encrypts to all of them; only while encryption starts or keys are replaced.
+                      description: A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts to all these nodes. The field is present only while encryption starts, and during a key rotation.
                       maxLength: 64
                     unreached:
                       type: array
-                      description: The first Ready nodes to which this node has no working encrypted path.
+                      description: The Ready nodes to which this node has no working encrypted connection. A long list is truncated.
                       maxItems: 16
                       items:
                         type: string
@@ -10268,11 +10268,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     unreachedCount:
                       type: integer
-                      description: How many such nodes there are.
+                      description: The number of Ready nodes to which this node has no working encrypted connection.
                       minimum: 0
                     stalled:
                       type: string
-                      description: The first Ready node whose new key has had no handshake for 20 seconds; only while keys are replaced.
+                      description: During a key rotation, a Ready node with whose new key this node has failed to complete a WireGuard handshake for 20 seconds.
                       maxLength: 253
                     problem:
                       type: string
@@ -10280,19 +10280,19 @@ spec:
                       maxLength: 1024
                 hybridOverlay:
                   type: object
-                  description: The node's VXLAN device of the hybrid overlay, once it works.
+                  description: The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.
                   properties:
                     address:
                       type: string
-                      description: The address from which it sends.
+                      description: The source address of the node's VXLAN packets.
                       maxLength: 15
                     mac:
                       type: string
-                      description: Its MAC address.
+                      description: The MAC address of the node's VXLAN device.
                       maxLength: 17
                     cidr:
                       type: string
-                      description: The node's range.
+                      description: The node's podCIDR, which the other VXLAN endpoints route to this node.
                       maxLength: 18
                     vni:
                       type: integer
@@ -10305,10 +10305,10 @@ spec:
                     - vni
                 awaitsTunnels:
                   type: boolean
-                  description: True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
+                  description: True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Such a node has no unencrypted traffic to preserve, so a new cluster can enforce encryption from the start.
                 versions:
                   type: object
-                  description: The versions of what runs on the node.
+                  description: The versions of the network software on the node.
                   properties:
                     agent:
                       type: string
@@ -10328,13 +10328,13 @@ spec:
                       maxLength: 127
                 datapath:
                   type: string
-                  description: "System: the kernel forwards packets; Userspace: ovs-vswitchd does."
+                  description: Where Open vSwitch forwards packets. System means in the kernel, and Userspace means in the process ovs-vswitchd.
                   enum:
                     - System
                     - Userspace
                 hardwareOffload:
                   type: string
-                  description: "How Open vSwitch runs now; RestartNeeded: it applies spec.hardwareOffload when it is restarted; absent while the spec says nothing."
+                  description: Whether Open vSwitch currently uses hardware offload. RestartNeeded means that you must restart Open vSwitch to apply spec.hardwareOffload. The field is absent if spec.hardwareOffload is not set.
                   enum:
                     - Enabled
                     - Disabled
@@ -10349,7 +10349,7 @@ spec:
                       maxLength: 63
                     cores:
                       type: array
-                      description: The CPUs that poll for packets; absent if Open vSwitch is not the bundled one.
+                      description: The CPUs that poll for packets. The field is absent if you installed Open vSwitch yourself.
                       maxItems: 64
                       items:
                         type: integer
@@ -10361,7 +10361,7 @@ spec:
                       maxLength: 64
                 serviceLink:
                   type: integer
-                  description: The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.
+                  description: An internal number that the controller assigns to the node once. Subnetes derives from it the source addresses with which the node connects to Services in private Vpcs, such as those in a Vpc's servicesForNodes.
                   minimum: 0
                   maximum: 8188
                 bandwidthPlugin:
@@ -10369,7 +10369,7 @@ spec:
                   description: True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
                 privateProbes:
                   type: string
-                  description: Whether probes reach pods of Vpcs without nodeAttachment, or what the node lacks for that; absent while no such pod has probes.
+                  description: Whether the kubelet's probes can reach pods in private Vpcs (Vpcs without nodeAttachment). Any value other than Supported names what the node lacks. The field is absent while no such pod on the node has probes.
                   enum:
                     - Supported
                     - KubeletNotFound
@@ -10389,7 +10389,7 @@ spec:
                   x-kubernetes-list-type: set
                 providerNetworks:
                   type: array
-                  description: The node's bridges of ProviderNetworks.
+                  description: The node's connections to physical networks, with one Open vSwitch bridge for each ProviderNetwork.
                   maxItems: 16
                   items:
                     type: object
@@ -10397,11 +10397,11 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The ProviderNetwork.
+                        description: The name of the ProviderNetwork.
                         maxLength: 63
                       interface:
                         type: string
-                        description: The node's NIC.
+                        description: The node's NIC that is connected to the physical network.
                         maxLength: 15
                       bridge:
                         type: string
@@ -10409,7 +10409,7 @@ spec:
                         maxLength: 15
                       state:
                         type: string
-                        description: Whether it is in effect.
+                        description: Whether the node is connected to the physical network.
                         enum:
                           - Ready
                           - LinkDown
@@ -10418,7 +10418,7 @@ spec:
                           - RolledBack
                       message:
                         type: string
-                        description: Why it is not Ready.
+                        description: Why the node's connection to the physical network is not Ready.
                         maxLength: 1024
                     required:
                       - name
@@ -10427,19 +10427,19 @@ spec:
                     - name
                 border:
                   type: object
-                  description: The node's part in links to other clusters; absent unless it is a border node.
+                  description: The state of the node's tunnels to other clusters. The field is present only on border nodes, which carry the traffic between clusters.
                   properties:
                     publicKey:
                       type: string
-                      description: Its public key of WireGuard for these links, in Base64.
+                      description: The node's WireGuard public key for tunnels to other clusters, in Base64.
                       maxLength: 44
                     problem:
                       type: string
-                      description: Why the node cannot encrypt these links.
+                      description: Why the node cannot encrypt its tunnels to other clusters.
                       maxLength: 1024
                     peerings:
                       type: array
-                      description: The VpcPeerings whose bridge is in place.
+                      description: The VpcPeerings with other clusters for which this node has set up an Open vSwitch bridge.
                       maxItems: 256
                       items:
                         type: object
@@ -10447,11 +10447,11 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The VpcPeering.
+                            description: The name of the VpcPeering.
                             maxLength: 63
                           reached:
                             type: array
-                            description: The border nodes of the other cluster whose BFD session is up.
+                            description: The addresses of the other cluster's nodes with which this node has a working BFD session.
                             maxItems: 5
                             items:
                               type: string
@@ -10460,10 +10460,10 @@ spec:
                             x-kubernetes-list-type: atomic
                           clear:
                             type: boolean
-                            description: True while the bridge has a tunnel outside of WireGuard.
+                            description: True while the node has an unencrypted tunnel for this peering.
                           settled:
                             type: boolean
-                            description: True once the node has had a session, or none, for five seconds.
+                            description: True once the node's connectivity to the other cluster has been stable for five seconds, whether it is up or down.
                         required:
                           - name
                           - reached
@@ -10472,7 +10472,7 @@ spec:
                     - peerings
                 foreignAddresses:
                   type: array
-                  description: Addresses of External Subnets that hosts on the physical network have, so that no pod gets them.
+                  description: Addresses that the node found in use by other hosts on a physical network. Subnetes does not give these addresses to pods.
                   maxItems: 64
                   items:
                     type: object
@@ -10480,11 +10480,11 @@ spec:
                     properties:
                       subnet:
                         type: string
-                        description: The Subnet.
+                        description: The External Subnet that contains the address.
                         maxLength: 63
                       address:
                         type: string
-                        description: The address.
+                        description: The address that another host uses.
                         maxLength: 39
                       mac:
                         type: string
@@ -10492,7 +10492,7 @@ spec:
                         maxLength: 17
                       seenAt:
                         type: string
-                        description: Since when this is known.
+                        description: When the node discovered that another host uses the address.
                         format: date-time
                         maxLength: 32
                     required:
@@ -10502,7 +10502,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 hostNetworks:
                   type: array
-                  description: Networks and addresses that the node itself uses, which a Subnet of a Vpc with a nodeAttachment must not overlap; absent while the agent is of an older version.
+                  description: The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
                   maxItems: 128
                   items:
                     type: object
@@ -10514,7 +10514,7 @@ spec:
                         maxLength: 43
                       use:
                         type: string
-                        description: "Connected: one of the node's interfaces is in this network; Routed: the node reaches it through a router; NextHop: such a router; APIServer and Database: an address of the API server or of an OVN database."
+                        description: How the node uses this network or address. Connected is the network of one of the node's interfaces, and Routed is a network that the node reaches through a router. NextHop, APIServer and Database are the addresses of a router, the API server and an OVN database.
                         enum:
                           - Connected
                           - Routed
@@ -10523,7 +10523,7 @@ spec:
                           - Database
                       interface:
                         type: string
-                        description: The node's interface that leads there.
+                        description: The interface through which the node reaches this network.
                         maxLength: 15
                     required:
                       - cidr
@@ -10531,11 +10531,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 trafficFaults:
                   type: array
-                  description: Why other nodes should take over this node's Gateways, links to other clusters and announcements.
+                  description: The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes moves its Gateways, tunnels to other clusters and BGP announcements to healthier nodes.
                   maxItems: 8
                   items:
                     type: string
-                    description: A fault that has lasted; a missing session concerns only routed Gateways.
+                    description: A persistent fault. A missing BGP session affects only routed Gateways.
                     enum:
                       - SwitchDown
                       - TunnelsBroken
@@ -10553,7 +10553,7 @@ spec:
                       minimum: 1
                     sessions:
                       type: array
-                      description: The sessions.
+                      description: The node's BGP sessions, one for each router.
                       maxItems: 64
                       items:
                         type: object
@@ -10561,11 +10561,11 @@ spec:
                         properties:
                           peer:
                             type: string
-                            description: The BGPPeer.
+                            description: The BGPPeer that defines the session.
                             maxLength: 253
                           router:
                             type: string
-                            description: The router, as the BGPPeer names it.
+                            description: The router, as it is written in the BGPPeer's spec.routers.
                             maxLength: 64
                           state:
                             type: string
@@ -10575,7 +10575,7 @@ spec:
                               - Down
                           since:
                             type: string
-                            description: When it was established, in the form of RFC 3339.
+                            description: When the session was established, as an RFC 3339 time.
                             maxLength: 32
                           bfd:
                             type: string
@@ -10585,18 +10585,18 @@ spec:
                               - Down
                           announced:
                             type: integer
-                            description: How many prefixes the router was sent.
+                            description: How many prefixes the node has announced to the router.
                             minimum: 0
                           yields:
                             type: boolean
-                            description: Whether the speaker makes its routes a last resort when it loses its agent.
+                            description: Whether the node's BGP speaker would lower the preference of its routes if the Subnetes agent stopped, so that the router chooses other nodes.
                           learnt:
                             type: integer
                             description: How many of the router's routes were accepted.
                             minimum: 0
                           reason:
                             type: string
-                            description: What is wrong.
+                            description: Why the session does not work.
                             enum:
                               - NoSession
                               - SpeakerMissing
@@ -10608,7 +10608,7 @@ spec:
                               - PasswordInvalid
                           message:
                             type: string
-                            description: The cause and the cure.
+                            description: A description of the problem, and how to fix it.
                             maxLength: 1024
                         required:
                           - peer
@@ -10617,7 +10617,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     prefixes:
                       type: array
-                      description: The first of the prefixes that the node announces.
+                      description: The prefixes that the node announces. A long list is truncated.
                       maxItems: 32
                       items:
                         type: string
@@ -10629,7 +10629,7 @@ spec:
                     - sessions
                 flowExports:
                   type: array
-                  description: The FlowExports that this node follows.
+                  description: The FlowExports that select this node.
                   maxItems: 64
                   items:
                     type: object
@@ -10637,18 +10637,18 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The FlowExport.
+                        description: The name of the FlowExport.
                         maxLength: 253
                       state:
                         type: string
-                        description: Whether Open vSwitch exports for it.
+                        description: Whether the node's Open vSwitch sends flow records for this FlowExport.
                         enum:
                           - Ready
                           - Pending
                           - Failed
                       message:
                         type: string
-                        description: Why it exports nothing.
+                        description: Why the node sends no flow records for this FlowExport.
                         maxLength: 1024
                     required:
                       - name
@@ -10658,7 +10658,7 @@ spec:
                     - name
                 mirrors:
                   type: array
-                  description: The node's part of the MirrorSessions that have pods or their sink here.
+                  description: The MirrorSessions that copy packets from a pod on this node, or to a pod on this node.
                   maxItems: 64
                   items:
                     type: object
@@ -10666,7 +10666,7 @@ spec:
                     properties:
                       session:
                         type: string
-                        description: The MirrorSession, as namespace/name; NetworkConfig/default stands for the mirror of the whole node.
+                        description: The MirrorSession, as namespace/name. The value NetworkConfig/default means the NetworkConfig's mirroring.nodeMirror, which copies the packets of all pods on the node.
                         maxLength: 317
                       state:
                         type: string
@@ -10688,7 +10688,7 @@ spec:
                     - session
                 attachments:
                   type: array
-                  description: The node's ports in Vpcs with a nodeAttachment.
+                  description: The node's network interfaces in Vpcs. The node has one in each Vpc with nodeAttachment.
                   maxItems: 32
                   items:
                     type: object
@@ -10696,7 +10696,7 @@ spec:
                     properties:
                       vpc:
                         type: string
-                        description: The Vpc.
+                        description: The Vpc to which the interface connects the node.
                         maxLength: 63
                       addresses:
                         type: array
@@ -10716,7 +10716,7 @@ spec:
                         maxLength: 15
                       gateways:
                         type: array
-                        description: The router's addresses in the join network.
+                        description: The addresses of the Vpc's router, which the node uses as the next hop to the Vpc's pods.
                         maxItems: 2
                         items:
                           type: string
@@ -10785,7 +10785,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The addresses that pods of one node received in DNS answers for the domain names in policies, written by the node's agent.
+          description: An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names.
           properties:
             apiVersion:
               type: string
@@ -10801,7 +10801,7 @@ spec:
               properties:
                 names:
                   type: object
-                  description: The addresses by domain name, as policies write the name; absent while the node does not forward DNS queries.
+                  description: The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -10814,7 +10814,7 @@ spec:
                     x-kubernetes-list-type: atomic
                 expired:
                   type: object
-                  description: "Addresses whose time is over, by domain name: connections to them go on, and new ones are not allowed."
+                  description: The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -10831,7 +10831,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -10852,7 +10852,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -10885,7 +10885,7 @@ spec:
                   minimum: -1
                 revision:
                   type: integer
-                  description: The revision of the northbound database (NB_Global.nb_cfg) that holds these addresses, which the node needs before the agent lets answers go.
+                  description: The revision of OVN's northbound database (NB_Global.nb_cfg) in which the learned addresses are allowed. The agent delays a DNS response until its node has applied this revision.
                   minimum: 0
               default:
                 conditions: []
@@ -10926,7 +10926,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The public keys with which other nodes encrypt to one node, written by the controller.
+          description: An internal object in which the controller publishes a node's WireGuard public keys. Other nodes use the keys to encrypt traffic to that node.
           properties:
             apiVersion:
               type: string
@@ -10942,7 +10942,7 @@ spec:
               properties:
                 address:
                   type: string
-                  description: The address of the node's tunnels.
+                  description: The IP address that the node uses for its tunnels to other nodes.
                   maxLength: 39
                 keys:
                   type: array
@@ -10954,12 +10954,12 @@ spec:
                     properties:
                       generation:
                         type: integer
-                        description: The generation that the key belongs to.
+                        description: The key's sequence number, which increases with each key rotation.
                         minimum: 0
                         maximum: 9999
                       publicKey:
                         type: string
-                        description: The public key of WireGuard, in Base64.
+                        description: The node's WireGuard public key, in Base64.
                         maxLength: 44
                     required:
                       - generation
@@ -10974,7 +10974,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -10995,7 +10995,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -11068,7 +11068,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows.
+          description: An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows.
           properties:
             apiVersion:
               type: string
@@ -11084,12 +11084,12 @@ spec:
               properties:
                 intervalMilliseconds:
                   type: integer
-                  description: The least time between two reports, in milliseconds.
+                  description: The minimum time between two reports of the node's agent, in milliseconds.
                   minimum: 100
                   maximum: 10000000
                 newestReader:
                   type: string
-                  description: The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+                  description: Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
                   maxLength: 64
               required:
                 - intervalMilliseconds
@@ -11099,7 +11099,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -11120,7 +11120,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -11153,19 +11153,19 @@ spec:
                   minimum: -1
                 listening:
                   type: boolean
-                  description: Whether the agent receives packets from Open vSwitch.
+                  description: Whether the agent is receiving the first packets of new connections from Open vSwitch.
                 interruptions:
                   type: integer
-                  description: How often the agent has stopped receiving packets, by a restart of its own or of Open vSwitch.
+                  description: How often the logging of connections was interrupted, because the agent or Open vSwitch restarted.
                   format: int64
                   minimum: 0
                 total:
                   type: integer
-                  description: The number of first packets so far, including those that were left out.
+                  description: The number of logged packets so far, each of which begins a connection. It includes the packets that rate limits kept out of the reports.
                   minimum: 0
                 batch:
                   type: string
-                  description: The headers of the first packets since the report before, as JSON in gzip and base64.
+                  description: The connections that were observed since the previous report, as JSON that is compressed with gzip and encoded in Base64.
                   maxLength: 500000
               default:
                 conditions: []
@@ -11274,17 +11274,17 @@ spec:
                     - VXLAN
                 encryption:
                   type: string
-                  description: "Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled."
+                  description: Whether WireGuard encrypts the tunnels between the nodes. The default is Disabled.
                   enum:
                     - Enabled
                     - Disabled
                 hybridOverlay:
                   type: object
-                  description: Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
+                  description: Connects the pod network by plain VXLAN to nodes that do not run Subnetes, such as Windows nodes, and to other VXLAN endpoints. It is off by default.
                   properties:
                     agent:
                       type: string
-                      description: The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
+                      description: The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
                       enum:
                         - Flannel
                         - OVNKubernetes
@@ -11319,7 +11319,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the endpoint in messages.
+                            description: A name that identifies the endpoint in status messages.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -11339,7 +11339,7 @@ spec:
                                 message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                           mac:
                             type: string
-                            description: The MAC address of the endpoint's router in the VNI.
+                            description: The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -11349,7 +11349,7 @@ spec:
                                 message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
                           cidrs:
                             type: array
-                            description: The IPv4 ranges behind the endpoint, inside the shared Subnet.
+                            description: The IPv4 ranges that nodes route to this endpoint. They must lie inside the Subnet that hybridOverlay.subnet names.
                             minItems: 1
                             maxItems: 16
                             items:
@@ -11385,7 +11385,7 @@ spec:
                           message: "has one address twice: write one entry with all ranges of that endpoint"
                     clearTraffic:
                       type: string
-                      description: "Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied."
+                      description: The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
                       enum:
                         - Allowed
                         - Denied
@@ -11403,7 +11403,7 @@ spec:
                       message: "can't be changed, because pods have addresses from the nodes' ranges in it: remove hybridOverlay, and add it again"
                 clusterName:
                   type: string
-                  description: The name by which other clusters know this one; RemoteClusters need it.
+                  description: The name by which other clusters know this cluster. You must set it before you can connect clusters with RemoteCluster objects.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -11418,7 +11418,7 @@ spec:
                   maximum: 9216
                 podCidrs:
                   type: array
-                  description: The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet.
+                  description: The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet.
                   default:
                     - 10.244.0.0/16
                     - fd00:10:244::/64
@@ -11426,7 +11426,7 @@ spec:
                   maxItems: 2
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -11446,7 +11446,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 joinCidrs:
                   type: array
-                  description: The ranges of the nodes' addresses in Vpcs whose nodeAttachment names none, at most one of each family.
+                  description: The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6.
                   default:
                     - 100.64.0.0/16
                     - fd00:100:64::/112
@@ -11454,7 +11454,7 @@ spec:
                   maxItems: 2
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -11474,7 +11474,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 nodeLocalCidrs:
                   type: array
-                  description: Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
                   maxItems: 16
                   items:
                     type: string
@@ -11491,12 +11491,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceCidrs:
                   type: array
-                  description: The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
+                  description: The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
                   minItems: 1
                   maxItems: 16
                   items:
                     type: string
-                    description: "A network that can hold hosts: unicast, IPv4 /8 to /30 or IPv6 /32 to /126."
+                    description: A unicast network in CIDR notation, with a prefix length from /8 to /30 for IPv4, or from /32 to /126 for IPv6.
                     maxLength: 64
                     x-kubernetes-validations:
                       - rule: isCIDR(self)
@@ -11513,31 +11513,31 @@ spec:
                   x-kubernetes-list-type: atomic
                 quarantineSeconds:
                   type: integer
-                  description: How long a released address is not reused, in seconds, unless no other address is free.
+                  description: How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free.
                   default: 30
                   minimum: 0
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
+                  description: With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: "How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy."
+                  description: Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: "What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies."
+                  description: What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
                   enum:
                     - Evict
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
+                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
                   enum:
                     - Enabled
                     - Disabled
@@ -11548,7 +11548,7 @@ spec:
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The clusterServices of Vpcs that do not set the field. The default is none.
+                  description: The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -11579,7 +11579,7 @@ spec:
                     - name
                 dns:
                   type: object
-                  description: The cluster's DNS server, from whose answers policies with domain names learn addresses.
+                  description: Describes the cluster's DNS server. Subnetes reads this server's responses to learn the addresses of the domain names that policies allow.
                   default:
                     service:
                       namespace: kube-system
@@ -11614,7 +11614,7 @@ spec:
                         - name
                     clusterDomain:
                       type: string
-                      description: The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+                      description: The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -11622,18 +11622,18 @@ spec:
                           messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
-                      description: How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies.
+                      description: "For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies."
                       default: 3600
                       minimum: 60
                       maximum: 604800
                 flowHistoryMinutes:
                   type: integer
-                  description: The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
+                  description: How many minutes of past connections the controller keeps for the command subnetes flows --since. If omitted, Subnetes logs connections only while somebody runs subnetes flows.
                   minimum: 1
                   maximum: 60
                 bfd:
                   type: object
-                  description: How fast nodes detect a failed gateway node; one setting for the whole cluster.
+                  description: The BFD timers, which decide how fast nodes detect that a Gateway's node has failed. They apply to the whole cluster.
                   default:
                     minRxMilliseconds: 300
                     minTxMilliseconds: 300
@@ -11641,13 +11641,13 @@ spec:
                   properties:
                     minRxMilliseconds:
                       type: integer
-                      description: The shortest interval between two received packets, in milliseconds.
+                      description: The shortest interval between two received BFD packets, in milliseconds.
                       default: 300
                       minimum: 100
                       maximum: 60000
                     minTxMilliseconds:
                       type: integer
-                      description: The shortest interval between two sent packets, in milliseconds.
+                      description: The shortest interval between two sent BFD packets, in milliseconds.
                       default: 300
                       minimum: 100
                       maximum: 60000
@@ -11659,20 +11659,20 @@ spec:
                       maximum: 20
                 mirroring:
                   type: object
-                  description: Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
+                  description: Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
                   default:
                     nodeInterfaces: Denied
                   properties:
                     nodeInterfaces:
                       type: string
-                      description: Whether sessions may copy to interfaces of the nodes, where the nodes' administrators can read the traffic.
+                      description: Whether MirrorSessions may copy packets to interfaces of the nodes, where the nodes' administrators can read them.
                       default: Denied
                       enum:
                         - Allowed
                         - Denied
                     collectors:
                       type: array
-                      description: The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
+                      description: The address ranges of the collectors to which MirrorSessions may send copies by GRE or ERSPAN. By default, no collector is permitted.
                       maxItems: 32
                       items:
                         type: string
@@ -11821,7 +11821,7 @@ spec:
                               message: "is not a name for a mirror: write mirror and a number, for example mirror0"
                         direction:
                           type: string
-                          description: "The direction of the copied packets, seen from the pods: Ingress is what they receive."
+                          description: Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send.
                           default: Both
                           enum:
                             - Ingress
@@ -11831,13 +11831,13 @@ spec:
                         - nodeSelector
                     sessionsPerNamespace:
                       type: integer
-                      description: The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
+                      description: The maximum number of active MirrorSessions in one namespace. Open vSwitch supports only 32 mirrors on a node, and this quota keeps one namespace from using them all. The default is no limit.
                       format: int32
                       minimum: 0
                       maximum: 1000
                 database:
                   type: object
-                  description: Where the OVN databases are. The default is the controller's and agents' own settings.
+                  description: The addresses of the OVN databases. If omitted, the controller and the agents use their command-line flags.
                   properties:
                     northbound:
                       type: array
@@ -11891,7 +11891,7 @@ spec:
                   message: "needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port"
                 - rule: "!has(self.hybridOverlay) || !has(self.encryption) || self.encryption != 'Enabled' || (has(self.hybridOverlay.clearTraffic) && self.hybridOverlay.clearTraffic == 'Allowed')"
                   fieldPath: .hybridOverlay
-                  message: "is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept clear traffic with foreign nodes, or remove one of the two"
+                  message: "is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept unencrypted traffic with nodes that do not run Subnetes, or remove one of the two"
                 - rule: "!has(self.serviceCidrs) || !(self.serviceCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.serviceCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .serviceCidrs
                   message: "overlaps joinCidrs: choose ranges that have no address in common"
@@ -11901,7 +11901,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -11922,7 +11922,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -11963,7 +11963,7 @@ spec:
                   properties:
                     phase:
                       type: string
-                      description: "Starting: nodes encrypt where they can; Enforced: they drop clear tunnel packets; Opening and Stopping: the two steps of switching it off."
+                      description: In the phase Starting, nodes encrypt traffic to the nodes that are ready for it. In Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
                       enum:
                         - Starting
                         - Enforced
@@ -11971,11 +11971,11 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: A number that grows with each change of the phase or the generations, and that nodes confirm.
+                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when to continue.
                       minimum: 0
                     generations:
                       type: array
-                      description: The generation of keys in use, followed by the next one while keys are replaced.
+                      description: The sequence number of the WireGuard keys in use. During a key rotation, the list also has the number of the new keys.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -11985,20 +11985,20 @@ spec:
                       x-kubernetes-list-type: atomic
                     rotatedAt:
                       type: string
-                      description: When the keys in use were complete.
+                      description: When the nodes finished switching to the current WireGuard keys.
                       format: date-time
                       maxLength: 32
                     rotation:
                       type: string
-                      description: The value of the annotation subnetes.io/rotate-keys for which keys were last replaced.
+                      description: The value of the annotation subnetes.io/rotate-keys that triggered the last key rotation.
                       maxLength: 253
                     mtu:
                       type: integer
-                      description: The largest packet of a pod that passes the encrypted tunnels without fragments.
+                      description: The size of the largest packet that a pod can send through the encrypted tunnels without fragmentation.
                       minimum: 0
                     earlierMtus:
                       type: array
-                      description: The last other values of mtu, by which agents know the limits that they have set on routes.
+                      description: Previous values of encryption.mtu. The agents use them to recognize the routes on which they had set an MTU, and to update these routes.
                       maxItems: 16
                       items:
                         type: integer
@@ -12006,11 +12006,11 @@ spec:
                       x-kubernetes-list-type: atomic
                     pairs:
                       type: string
-                      description: How many pairs of Ready nodes are encrypted, of how many.
+                      description: The number of pairs of Ready nodes whose traffic is encrypted, and the total number of pairs, for example 3/3.
                       maxLength: 32
                     failing:
                       type: array
-                      description: The first pairs of Ready nodes that are not encrypted.
+                      description: The pairs of Ready nodes that have no working encrypted connection. A long list is truncated.
                       maxItems: 16
                       items:
                         type: object
@@ -12018,7 +12018,7 @@ spec:
                         properties:
                           nodes:
                             type: array
-                            description: The two nodes.
+                            description: The names of the two nodes.
                             maxItems: 2
                             items:
                               type: string
@@ -12026,7 +12026,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           reason:
                             type: string
-                            description: The likely cause.
+                            description: The likely reason why encryption between the two nodes fails.
                             maxLength: 1024
                         required:
                           - nodes
@@ -12039,11 +12039,11 @@ spec:
                     - rotatedAt
                 hybridOverlay:
                   type: object
-                  description: The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+                  description: The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
                   properties:
                     subnet:
                       type: string
-                      description: The shared Subnet.
+                      description: The Subnet that contains the podCIDRs of all nodes, with or without Subnetes.
                       maxLength: 63
                     vni:
                       type: integer
@@ -12051,15 +12051,15 @@ spec:
                       minimum: 1
                     port:
                       type: integer
-                      description: The UDP port.
+                      description: The UDP port that VXLAN uses.
                       minimum: 1
                     connected:
                       type: string
-                      description: How many foreign nodes and endpoints are connected, of how many.
+                      description: The number of connected peers and the total number of peers, for example 2/3. A peer is a node without Subnetes, or another VXLAN endpoint.
                       maxLength: 32
                     peers:
                       type: array
-                      description: The connected foreign nodes and endpoints.
+                      description: The connected nodes that do not run Subnetes, and the other connected VXLAN endpoints.
                       maxItems: 1000
                       items:
                         type: object
@@ -12067,19 +12067,19 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the Node, or endpoint/ and the name of the endpoint.
+                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
                             maxLength: 253
                           address:
                             type: string
-                            description: Its address.
+                            description: The IP address to which nodes send VXLAN packets for this peer.
                             maxLength: 15
                           mac:
                             type: string
-                            description: The MAC address of its router.
+                            description: The MAC address of the peer's VXLAN interface.
                             maxLength: 17
                           cidrs:
                             type: array
-                            description: Its ranges.
+                            description: The address ranges that nodes route to this peer.
                             maxItems: 16
                             items:
                               type: string
@@ -12093,7 +12093,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     nodeCidrs:
                       type: array
-                      description: The podCIDRs of the nodes with Subnetes, joined where they are adjacent.
+                      description: The podCIDRs of the nodes that run Subnetes. Adjacent ranges are merged.
                       maxItems: 5000
                       items:
                         type: string
@@ -12101,7 +12101,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     omitted:
                       type: array
-                      description: The first nodes and endpoints that are left out.
+                      description: The nodes and VXLAN endpoints that could not be connected. A long list is truncated.
                       maxItems: 32
                       items:
                         type: object
@@ -12109,11 +12109,11 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: Its name, as in peers.
+                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
                             maxLength: 253
                           reason:
                             type: string
-                            description: Why it is left out.
+                            description: Why the node or endpoint could not be connected.
                             enum:
                               - NoPodCIDR
                               - NotAnnounced
@@ -12122,7 +12122,7 @@ spec:
                               - TooManyPeers
                           message:
                             type: string
-                            description: The cause and the cure.
+                            description: A description of the problem, and how to fix it.
                             maxLength: 1024
                         required:
                           - name
@@ -12137,25 +12137,25 @@ spec:
                     - nodeCidrs
                 policyEnforcement:
                   type: string
-                  description: What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
+                  description: The value that applies if you omit spec.policyEnforcement. The controller sets it to Strict in a new installation.
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: What applies while spec.policyRanges is absent. The controller sets it to Exact in a new installation.
+                  description: The value that applies if you omit spec.policyRanges. The controller sets it to Exact in a new installation.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: "What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
+                  description: "The value that applies if you omit spec.misplacedPods. The controller sets it once: to Evict in a new installation, and to Report after an upgrade."
                   enum:
                     - Evict
                     - Report
                 loadBalancerCidrs:
                   type: array
-                  description: The ranges of the LoadBalancerIPPools that the nodes serve, at most 1024. A node drops packets for these ranges that no Service takes.
+                  description: The ranges of the LoadBalancerIPPools whose traffic arrives at the nodes, at most 1024. A node drops a packet to these ranges unless it is for a Service.
                   maxItems: 1024
                   items:
                     type: string
@@ -12164,11 +12164,11 @@ spec:
                   x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
-                  description: When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+                  description: When the cluster was upgraded to a release that can evict pods which started in the wrong network. Subnets and other objects that were created before this time never cause such an eviction, and stay Ready.
                   format: date-time
                 defaultsCreated:
                   type: boolean
-                  description: Whether the controller has created the Vpc and the Subnet named default, which it does once.
+                  description: Whether the controller has created the Vpc and the Subnet named default. If you delete them later, the controller does not create them again.
               default:
                 conditions:
                   - type: Accepted
@@ -12244,7 +12244,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows."
+          description: An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it.
           properties:
             apiVersion:
               type: string
@@ -12260,11 +12260,11 @@ spec:
               properties:
                 packet:
                   type: object
-                  description: The first packet of a connection, whose sender or receiver is a pod of this namespace; in namespace subnetes-system any pod.
+                  description: The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
                   properties:
                     pod:
                       type: string
-                      description: The pod that sends it.
+                      description: The pod that sends the packet.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -12272,7 +12272,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     namespace:
                       type: string
-                      description: The namespace of that pod; absent means this one.
+                      description: The namespace of the sending pod. The default is the Inspection's namespace.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -12280,7 +12280,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     from:
                       type: string
-                      description: The sender's address, for one that is named by no pod.
+                      description: The packet's source address, if you do not name a sending pod.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -12292,7 +12292,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     to:
                       type: string
-                      description: "The address that it is sent to: of a pod, a Service, a node or a host outside."
+                      description: The packet's destination address, which can belong to a pod, a Service, a node or an external host.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -12304,7 +12304,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     protocol:
                       type: string
-                      description: The protocol.
+                      description: The packet's protocol.
                       default: TCP
                       enum:
                         - TCP
@@ -12325,19 +12325,19 @@ spec:
                       message: "TCP, UDP and SCTP need a port, and ICMP has none: write port: 80, or protocol: ICMP"
                 flows:
                   type: object
-                  description: "The connections that are shown: those of this namespace's pods; in namespace subnetes-system any."
+                  description: Requests a log of the connections of the pods in the Inspection's namespace. An Inspection in subnetes-system can show the connections of all pods.
                   properties:
                     follow:
                       type: boolean
-                      description: Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+                      description: Whether the controller keeps reporting new connections. To keep the reports coming, the client must update the annotation subnetes.io/renewed every minute.
                     sinceSeconds:
                       type: integer
-                      description: How far back in the history the answer begins, in seconds.
+                      description: Also shows past connections, up to this many seconds old.
                       minimum: 1
                       maximum: 3600
                     namespace:
                       type: string
-                      description: The namespace of a pod at one end.
+                      description: Shows only connections to or from pods in this namespace.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -12345,7 +12345,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     pod:
                       type: string
-                      description: The name of that pod.
+                      description: Shows only connections to or from the pod with this name.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -12353,11 +12353,11 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     selector:
                       type: string
-                      description: The labels of that pod, as kubectl -l takes them.
+                      description: Shows only connections to or from pods that match this label selector, written as for kubectl -l.
                       maxLength: 1024
                     vpc:
                       type: string
-                      description: The Vpc of that pod.
+                      description: Shows only connections to or from pods in this Vpc.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -12365,12 +12365,12 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     port:
                       type: integer
-                      description: The port of the receiver or of its Service.
+                      description: Shows only connections to this port of a pod or Service.
                       minimum: 1
                       maximum: 65535
                     verdict:
                       type: string
-                      description: What happened to the connection.
+                      description: Shows only the connections that policies allowed, or only those that they dropped.
                       enum:
                         - Allowed
                         - Dropped
@@ -12379,15 +12379,15 @@ spec:
                       message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object
-                  description: "The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any."
+                  description: The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
                   properties:
                     kind:
                       type: string
-                      description: Its kind, for example Service.
+                      description: The object's kind, for example Service.
                       maxLength: 63
                     namespace:
                       type: string
-                      description: Its namespace; absent means this one.
+                      description: The object's namespace. The default is the Inspection's namespace.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -12395,7 +12395,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     name:
                       type: string
-                      description: Its name.
+                      description: The object's name.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -12415,7 +12415,7 @@ spec:
               properties:
                 conditions:
                   type: array
-                  description: Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+                  description: The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
                   maxItems: 8
                   items:
                     type: object
@@ -12436,7 +12436,7 @@ spec:
                           - Unknown
                       observedGeneration:
                         type: integer
-                        description: The metadata.generation that this speaks of.
+                        description: The metadata.generation that this condition describes.
                         format: int64
                         minimum: 0
                       lastTransitionTime:
@@ -12469,11 +12469,11 @@ spec:
                   minimum: -1
                 answer:
                   type: string
-                  description: The answer in one sentence.
+                  description: A summary of the result, in one sentence.
                   maxLength: 1024
                 verdict:
                   type: string
-                  description: "What becomes of the packet: Left means that it leaves the cluster's network."
+                  description: What happens to the traced packet. Left means that the packet leaves the cluster's network.
                   enum:
                     - Delivered
                     - Left
@@ -12481,7 +12481,7 @@ spec:
                     - Rejected
                 decidedBy:
                   type: array
-                  description: The first 16 of the objects that decided; one that this namespace may not know has no name.
+                  description: The objects, such as policies, that allowed or dropped the traced packet, at most 16. An object appears without its name if users of the Inspection's namespace may not see it.
                   maxItems: 16
                   items:
                     type: object
@@ -12489,22 +12489,22 @@ spec:
                     properties:
                       kind:
                         type: string
-                        description: Its kind.
+                        description: The object's kind.
                         maxLength: 63
                       namespace:
                         type: string
-                        description: Its namespace.
+                        description: The object's namespace.
                         maxLength: 63
                       name:
                         type: string
-                        description: Its name.
+                        description: The object's name.
                         maxLength: 253
                     required:
                       - kind
                   x-kubernetes-list-type: atomic
                 hops:
                   type: array
-                  description: The path of the packet, the first 64 steps.
+                  description: The steps of the traced packet's path, at most 64.
                   maxItems: 64
                   items:
                     type: object
@@ -12512,19 +12512,19 @@ spec:
                     properties:
                       at:
                         type: string
-                        description: Where it is, for example Subnet web.
+                        description: Where the packet is at this step, for example Subnet web.
                         maxLength: 512
                       kind:
                         type: string
-                        description: "Kind of the object where it is: Subnet, Vpc or Gateway; absent if the namespace may not know the object."
+                        description: "The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace may not see the object."
                         maxLength: 63
                       name:
                         type: string
-                        description: Name of that object.
+                        description: The name of the object that the packet passes at this step.
                         maxLength: 253
                       does:
                         type: string
-                        description: What happens to it there.
+                        description: What happens to the packet at this step.
                         maxLength: 1024
                     required:
                       - at
@@ -12532,20 +12532,20 @@ spec:
                   x-kubernetes-list-type: atomic
                 flows:
                   type: object
-                  description: The newest connections; a reader watches the object to get every batch.
+                  description: The latest batch of observed connections. Each batch replaces the previous one, so a client must watch the Inspection to get them all.
                   properties:
                     since:
                       type: string
-                      description: The time from which on connections are shown; absent until the nodes are ready.
+                      description: When the log of connections began. The field is absent until the nodes are ready to report.
                       maxLength: 32
                     interruptions:
                       type: integer
-                      description: How often connections may have gone unseen since that time, because a controller, an agent or Open vSwitch restarted.
+                      description: How many gaps the log of connections may have, because the controller, an agent or Open vSwitch restarted.
                       format: int64
                       minimum: 0
                     silent:
                       type: array
-                      description: The first 64 of the nodes that did not report at that time.
+                      description: The nodes that were not reporting connections when the log began, at most 64.
                       maxItems: 64
                       items:
                         type: string
@@ -12554,18 +12554,18 @@ spec:
                       x-kubernetes-list-type: atomic
                     total:
                       type: integer
-                      description: The number of connections so far, including the packets that were left out.
+                      description: The number of connections so far, including those that rate limits kept out of the log.
                       minimum: 0
                     batch:
                       type: string
-                      description: The connections since the batch before, as JSON in gzip and base64.
+                      description: The connections that were observed since the previous report, as JSON that is compressed with gzip and encoded in Base64.
                       maxLength: 500000
                     complete:
                       type: boolean
-                      description: Whether this is the last batch.
+                      description: True if the controller will report no further connections in this Inspection.
                 rows:
                   type: array
-                  description: The object's rows, the first 500.
+                  description: The object's rows in OVN's northbound database, at most 500.
                   maxItems: 500
                   items:
                     type: object
@@ -12573,7 +12573,7 @@ spec:
                     properties:
                       table:
                         type: string
-                        description: The table.
+                        description: The database table that contains the row.
                         maxLength: 63
                       uuid:
                         type: string
@@ -12581,7 +12581,7 @@ spec:
                         maxLength: 36
                       columns:
                         type: object
-                        description: Its columns as ovn-nbctl prints them, without empty ones; a long value is cut.
+                        description: The row's non-empty columns, as ovn-nbctl prints them. Long values are truncated.
                         maxProperties: 32
                         additionalProperties:
                           type: string

@@ -23,7 +23,7 @@ export const alerts: readonly Alert[] = [
     severity: 'critical',
     query: 'absent(subnetes_leader{program="controller"} == 1)',
     for: '2m',
-    summary: 'No Subnetes controller leads',
+    summary: 'No replica of the Subnetes controller is the leader',
     effect:
       'Running pods keep their network. New pods wait for an address, and changes of networks, policies and Services have no effect.',
     steps: [
@@ -38,7 +38,7 @@ export const alerts: readonly Alert[] = [
     for: '5m',
     summary: '{{ $labels.pod }} does not answer',
     effect:
-      'If an agent is down, its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.',
+      "If an agent is down, its pods stay connected, and new pods on the node wait. The node's Gateways and its tunnels to other clusters move to other nodes, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.",
     steps: [
       '`kubectl -n subnetes-system get pods -o wide` shows whether the pod runs and where.',
       '`kubectl -n subnetes-system logs POD --previous` shows why it ended.',
@@ -52,7 +52,7 @@ export const alerts: readonly Alert[] = [
     for: '5m',
     summary: 'The BGP session of {{ $labels.pod }} with {{ $labels.router }} is down',
     effect:
-      'This router sends nothing to the node. Services with externalTrafficPolicy Local lose the endpoints there, unless the node has another session.',
+      'This router sends nothing to the node. Services with externalTrafficPolicy Local get no external traffic at their endpoints on this node, unless the node has a session with another router.',
     steps: [
       '`kubectl get vbgp -o wide` names node, router and cause.',
       '`kubectl -n subnetes-system logs POD` of the pod of DaemonSet `bgp` on that node shows why the session ended.',
@@ -76,9 +76,10 @@ export const alerts: readonly Alert[] = [
     query: 'sum by (program) (increase(subnetes_line_heals_total[30m])) > 10',
     for: '10m',
     summary: 'Another client keeps changing what the {{ $labels.program }} wrote to its database',
-    effect: 'Networks may drop packets for a moment each time, until Subnetes has written its rows again.',
+    effect:
+      'After each change by the other client, packets may be dropped until Subnetes has restored its configuration.',
     steps: [
-      'The log of the program names table and row ("put back what …"). The affected objects report `Contested`.',
+      'The log of the controller or agent names the changed table and row ("put back what …"). The affected objects report `Contested`.',
       'Find the other client: a second network operator on the same databases, a script with `ovn-nbctl` or `ovs-vsctl`. Stop it, or let it use rows of its own.',
     ],
   },
@@ -90,8 +91,8 @@ export const alerts: readonly Alert[] = [
     summary: 'Pods wait more than 10 s for their network: {{ $labels.part }}',
     effect: 'Pods stay in ContainerCreating for longer.',
     steps: [
-      'The label `part` names the step: the address (controller and API server), the link (the node), the port (Open vSwitch), or the flows (ovn-northd and ovn-controller).',
-      'For flows, check the load of ovn-northd and of the southbound database. For the address, see the alert SubnetesApiErrors.',
+      "The label `part` names the slow step. The steps are allocating the address (controller and API server), creating the link (the node's kernel), adding the port (Open vSwitch), and installing the flows (ovn-northd and ovn-controller).",
+      'If installing the flows is slow, check the load of ovn-northd and of the southbound database. If allocating the address is slow, see the alert SubnetesApiErrors.',
     ],
   },
   {
@@ -105,7 +106,7 @@ export const alerts: readonly Alert[] = [
       'Everything that needs the API server is slow: new pods, changes of networks. Running pods keep their network.',
     steps: [
       '`kubectl get --raw /readyz?verbose` says whether the API server is healthy.',
-      'Status 0 means that no answer came: check that nodes reach the address in ConfigMap `subnetes-system/api-server`.',
+      "If the metric's label status is 0, the API server did not answer at all. Check that nodes reach the address in ConfigMap `subnetes-system/api-server`.",
     ],
   },
   {
@@ -131,7 +132,7 @@ export const alerts: readonly Alert[] = [
     effect:
       'Before encryption is enforced, these pairs of nodes exchange unencrypted traffic. Afterwards their pods cannot reach each other.',
     steps: [
-      '`subnetes status` names the first pairs, and the likely cause.',
+      '`subnetes status` names some of the unencrypted pairs of nodes, and the likely cause.',
       'Check that UDP 51880 and 51881 are open between these nodes, and that their agents run.',
     ],
   },
@@ -143,7 +144,7 @@ export const alerts: readonly Alert[] = [
     summary: 'The keys of encryption were not replaced after 30 days',
     effect: 'Traffic stays encrypted with the old keys.',
     steps: [
-      '`kubectl get vconf -o wide` names the nodes for which the new keys wait, or a pair without a handshake, and the UDP port.',
+      '`kubectl get vconf -o wide` names the nodes that hold up the key rotation, or two nodes that have no WireGuard handshake. It also names the UDP port of the new keys.',
       'Open that port between all nodes, and check that the agents of these nodes run.',
     ],
   },
@@ -154,7 +155,7 @@ export const alerts: readonly Alert[] = [
     for: '5m',
     summary: 'The {{ $labels.database }} database of the bundled OVN lacks a member',
     effect:
-      'There is no effect while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.',
+      "There is no effect while two of the database's three replicas (members) are left. Without a majority, new pods get no network until the database is back or rebuilt.",
     steps: [
       '`subnetes status` names the members, and what `ovn-keeper` is waiting for.',
       'Start the lost node. If it is off for good, delete its Node, and make sure that another node matches `ovn.databaseSelector`.',
@@ -191,7 +192,7 @@ export const alerts: readonly Alert[] = [
     query: 'increase(subnetes_neighbour_table_overflows_total[10m]) > 0',
     for: '1m',
     summary: 'The {{ $labels.family }} neighbour table of {{ $labels.instance }} overflows',
-    effect: 'The node and all its pods lose packets to new peers.',
+    effect: "The node and all its pods can't send packets to neighbours whose MAC address is not in the table yet.",
     steps: [
       'Compare `subnetes_neighbour_entries` with `subnetes_neighbour_entries_limit`.',
       'Raise the sysctls `net.ipv4.neigh.default.gc_thresh2` and `gc_thresh3`, or those of `ipv6`. For a node that is a container, do so on its host.',
@@ -234,9 +235,9 @@ ${query}
   );
   return `# Alerts and what to do
 
-The programs serve their metrics on loopback. \`subnetes install --metrics-address 0.0.0.0\` (or \`"::"\`) lets Prometheus reach them on ports 9460 (controllers) and 9461 (agents) of the nodes, without encryption or login: permit only
+By default, the controller and the agents serve their metrics only on loopback. \`subnetes install --metrics-address 0.0.0.0\` (or \`"::"\`) lets Prometheus reach them on ports 9460 (controllers) and 9461 (agents) of the nodes, without encryption or login: permit only
 Prometheus there. The pods then carry the annotations \`prometheus.io/scrape\` and \`prometheus.io/port\`; with Prometheus Operator add \`--prometheus-operator\`, which creates a PodMonitor and a PrometheusRule.
-Without it, load [alerts.yaml](alerts.yaml) with \`rule_files\`. [dashboard.json](dashboard.json) is a dashboard for Grafana.
+Without Prometheus Operator, load [alerts.yaml](alerts.yaml) with \`rule_files\`. [dashboard.json](dashboard.json) is a dashboard for Grafana.
 
 ${entries.join('\n')}`;
 }

@@ -36,7 +36,7 @@ export const commonFlags = {
     type: 'string',
     value: 'LEVEL',
     default: 'info',
-    meaning: 'error, warn, info or debug; logs go to standard error, as JSON unless it is a terminal',
+    meaning: 'error, warn, info or debug; logs go to standard error, as plain text on a terminal and otherwise as JSON',
   },
 } as const satisfies Flags['options'];
 
@@ -46,26 +46,28 @@ export const databaseFlags = {
     type: 'string',
     value: 'ENDPOINTS',
     default: '',
-    meaning: 'servers of OVN_Northbound, separated by commas: ssl:, unix:, or tcp: on loopback',
+    meaning:
+      'addresses of the OVN northbound database, separated by commas; each is ssl:HOST:PORT, unix:PATH, or tcp:HOST:PORT with a loopback host',
     absent: 'spec.database.northbound of the NetworkConfig',
   },
   southbound: {
     type: 'string',
     value: 'ENDPOINTS',
     default: '',
-    meaning: 'servers of OVN_Southbound, in the same form',
+    meaning: 'addresses of the OVN southbound database, written as for --northbound',
     absent: 'spec.database.southbound of the NetworkConfig',
   },
   'tls-ca': {
     type: 'string',
     value: 'FILE',
-    meaning: 'CA certificate for ssl: endpoints, as PEM; used only together with --tls-cert and --tls-key',
+    meaning:
+      'CA certificate for TLS connections to the OVN databases, as PEM; used only together with --tls-cert and --tls-key',
     absent: 'from spec.database.tlsSecret',
   },
   'tls-cert': {
     type: 'string',
     value: 'FILE',
-    meaning: 'client certificate for ssl: endpoints, as PEM',
+    meaning: 'client certificate for TLS connections to the OVN databases, as PEM',
     absent: 'from spec.database.tlsSecret',
   },
   'tls-key': {
@@ -77,19 +79,21 @@ export const databaseFlags = {
   'insecure-ovsdb-tcp': {
     type: 'boolean',
     default: false,
-    meaning: 'allow tcp: endpoints beyond loopback; any client that reaches the database then controls the network',
+    meaning:
+      'allow unencrypted (tcp:) connections to OVN databases on other hosts; any client that reaches the database then controls the network',
   },
   installation: {
     type: 'string',
     value: 'ID',
-    meaning: "marks this cluster's rows, for several clusters in one database",
+    meaning:
+      'id with which the controller tags its rows in the OVN database, so that several clusters can share that database',
     absent: "the cluster's own id",
   },
 } as const satisfies Flags['options'];
 
 /** Flags of the programs that change a node. */
 export const nodeFlags = {
-  node: { type: 'string', value: 'NAME', meaning: 'name of the Node that it runs on', absent: '$NODE_NAME' },
+  node: { type: 'string', value: 'NAME', meaning: 'name of the Node on which the agent runs', absent: '$NODE_NAME' },
   ovs: {
     type: 'string',
     value: 'ENDPOINT',

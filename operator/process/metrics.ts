@@ -30,7 +30,7 @@ export function createMetrics(program: string, lagEveryMs = 10): Metrics {
   });
   const seconds = new Histogram({
     name: 'subnetes_api_request_seconds',
-    help: 'Time of one request to the Kubernetes API server; of a watch: until it was accepted',
+    help: 'Time of one request to the Kubernetes API server. For a watch, the time until the server accepted it',
     labelNames: ['verb'],
     buckets: [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
     registers: [registry],
@@ -48,7 +48,7 @@ export function createMetrics(program: string, lagEveryMs = 10): Metrics {
     }),
     epoch: new Gauge({
       name: 'subnetes_leader_epoch',
-      help: 'Epoch of the leadership that this process acquired',
+      help: 'Number of the leadership term that this process won. It increases with each new leader',
       registers: [registry],
     }),
   };

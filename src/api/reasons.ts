@@ -61,7 +61,7 @@ export const reasonEntries = [
     reason: 'Accepted',
     type: 'Accepted',
     status: 'True',
-    meaning: 'The spec is valid and wins its conflicts.',
+    meaning: 'The spec is valid, and no conflicting object takes precedence over this one.',
     cure: '',
   },
   {
@@ -89,7 +89,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['BGPPeer'],
     endedBy: 'person',
-    meaning: 'Another BGPPeer gives one of the nodes another AS number.',
+    meaning:
+      'Another BGPPeer selects one of the same nodes with a different localASN, and a node can have only one AS number.',
     cure: 'Write the same localASN, or select other nodes.',
   },
   {
@@ -98,7 +99,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['BGPPeer'],
     endedBy: 'person',
-    meaning: 'One of the nodes has a session with this router already.',
+    meaning: 'One of the selected nodes already has a session with the same router, from another BGPPeer.',
     cure: 'Keep the router in one BGPPeer, or select other nodes.',
   },
   {
@@ -126,8 +127,9 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['VpcPeering'],
     endedBy: 'person',
-    meaning: 'Another VpcPeering with the same cluster has the same tunnel key, or that cluster has 64 already.',
-    cure: 'Delete one of them.',
+    meaning:
+      'The tunnel ID, which is derived from the names of the Vpcs, equals that of another VpcPeering with the same remote cluster. The reason also appears if that cluster already has the maximum of 64 peerings.',
+    cure: 'Delete one of the VpcPeerings with that cluster.',
   },
   {
     reason: 'ClusterNameInvalid',
@@ -135,7 +137,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['RemoteCluster'],
     endedBy: 'person',
-    meaning: 'This cluster has no name, or the RemoteCluster has that very name.',
+    meaning:
+      'The NetworkConfig has no clusterName, or the RemoteCluster is named after this cluster instead of the other cluster.',
     cure: 'Write spec.clusterName into the NetworkConfig, and name the RemoteCluster after the other cluster.',
   },
   {
@@ -154,7 +157,7 @@ export const reasonEntries = [
     kinds: ['Subnet'],
     endedBy: 'person',
     meaning: 'Another Subnet has default: true, and is in another Vpc or has the same priority.',
-    cure: 'Remove default: true from one of the two Subnets. In one Vpc, another priority lets both serve.',
+    cure: 'Remove default: true from one of the two Subnets. If they are in the same Vpc, you can give them different priorities instead.',
   },
   {
     reason: 'MTUTooLarge',
@@ -162,7 +165,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet'],
     endedBy: 'person',
-    meaning: 'The MTU does not fit into the tunnels between the nodes.',
+    meaning: "The Subnet's MTU is larger than the tunnels between the nodes can carry.",
     cure: 'Lower spec.mtu to the value in the message, or remove it.',
   },
   {
@@ -171,7 +174,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP', 'Gateway', 'NodeNetwork'],
     endedBy: 'person',
-    meaning: 'Another IP or Gateway of the Subnet has the address, or another node the tunnel address.',
+    meaning:
+      'Another IP object or Gateway in the Subnet already has the address. For a NodeNetwork, another node has the same tunnel address.',
     cure: 'Choose another address, or delete the object that the message names.',
   },
   {
@@ -181,7 +185,7 @@ export const reasonEntries = [
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
     meaning:
-      'The address is the network, the broadcast or the router address of the Subnet, or belongs to a pool that does not select the pod or to the hybrid overlay.',
+      "The requested address is reserved. It is the Subnet's network, broadcast or router address, is in an address pool for other pods, or is needed to connect nodes that do not run Subnetes.",
     cure: 'Choose another address.',
   },
   {
@@ -209,7 +213,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning: 'A host on the physical network has the address.',
-    cure: 'Give that host another address, or choose another one for this IP. The network is asked again every minute.',
+    cure: 'Give that host another address, or choose another one for this IP. The node checks every minute whether the address has become free.',
   },
   {
     reason: 'AddressOutOfRange',
@@ -227,7 +231,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     traits: ['stallsAtOnce'],
-    meaning: 'spec.addresses was added and differs from the address that the IP holds.',
+    meaning: 'You added spec.addresses to an IP object that already has a different address.',
     cure: 'Recreate the IP, with the address that the status shows or with the new one.',
   },
   {
@@ -245,7 +249,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'Another IP of the namespace names the same target and interface.',
+    meaning: 'Another IP object in the namespace is for the same interface of the same pod or virtual machine.',
     cure: 'Delete one of the two IPs.',
   },
   {
@@ -255,7 +259,7 @@ export const reasonEntries = [
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
     meaning: 'The Subnet has no free IPv4 or no free IPv6 address.',
-    cure: 'Widen spec.cidrs or create a second Subnet, as the Ready condition of the full one says, or delete unused IPs.',
+    cure: "Delete unused IP objects, widen the Subnet's spec.cidrs, or create a second Subnet. The Subnet's Ready condition says whether its range can be widened.",
   },
   {
     reason: 'QuotaExceeded',
@@ -273,8 +277,9 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet', 'IP', 'Gateway', 'LoadBalancerIPPool', 'VpcPeering', 'VpcClaim'],
     endedBy: 'person',
-    meaning: 'It was restored from a backup in which another object had what it asks for.',
-    cure: 'Restore that object too, or remove the annotation subnetes.io/backup.',
+    meaning:
+      'The object was restored from a backup. When the backup was taken, another object owned the address or range that this object requests.',
+    cure: 'Restore the other object too, or remove the annotation subnetes.io/backup from this object.',
   },
   {
     reason: 'NoClaim',
@@ -282,7 +287,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: "The pod's namespace has a VpcClass and no VpcClaim.",
+    meaning:
+      "The pod's namespace has the label subnetes.io/vpc-class, so its pods wait for the team's own network, but no VpcClaim requests that network.",
     cure: 'Create a VpcClaim in the namespace.',
   },
   {
@@ -292,7 +298,8 @@ export const reasonEntries = [
     kinds: ['VpcClaim'],
     endedBy: 'person',
     traits: ['mayBeElsewhere'],
-    meaning: 'The namespace has no label subnetes.io/vpc-class, or another one than when the claim was granted.',
+    meaning:
+      "The namespace lacks the label subnetes.io/vpc-class, or the label's value has changed since the VpcClaim got its network.",
     cure: 'Ask the network admin to label the namespace.',
   },
   {
@@ -301,7 +308,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['VpcClaim'],
     endedBy: 'person',
-    meaning: 'A range of spec.allocated, or the room that a range needs to grow, is in use.',
+    meaning:
+      'Another network uses a range that spec.allocated requests, or uses the adjacent addresses that are needed to widen a Subnet.',
     cure: 'Remove spec.allocated, or add a Subnet instead of widening one.',
   },
   {
@@ -311,8 +319,9 @@ export const reasonEntries = [
     kinds: ['VpcClaim'],
     endedBy: 'person',
     traits: ['stallsAtOnce'],
-    meaning: 'The names of namespace, claim and entry are too long for the name of a Subnet.',
-    cure: 'Choose a shorter name for the claim or the entry.',
+    meaning:
+      "A Subnet's name combines the names of the namespace, the VpcClaim and the entry in spec.subnets, and the result is too long.",
+    cure: 'Choose a shorter name for the VpcClaim, or for the entry in spec.subnets.',
   },
   {
     reason: 'PodsClaimed',
@@ -320,8 +329,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['VpcClaim'],
     endedBy: 'person',
-    meaning: 'Another VpcClaim gives the pods of the namespace eth0.',
-    cure: 'Write subnets without podSelector, or add them to the other claim.',
+    meaning: 'Another VpcClaim already provides the primary network (eth0) for the pods of this namespace.',
+    cure: 'Remove podSelector from the Subnets of this VpcClaim, or move these Subnets into the other VpcClaim.',
   },
   {
     reason: 'NotServed',
@@ -329,7 +338,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'No Subnet serves the pod.',
+    meaning: 'No Subnet selects the pod, and no default Subnet is available to it.',
     cure: "Create a Subnet whose namespaceSelector matches the pod's namespace, or one with default: true.",
   },
   {
@@ -338,7 +347,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet', 'Gateway'],
     endedBy: 'person',
-    meaning: 'A field needs a physical network, and the ProviderNetwork is routed.',
+    meaning:
+      'A field such as vlan needs a NIC on a physical network, but the ProviderNetwork has routed: true and so uses no NIC.',
     cure: 'Remove the field that the message names, or use a ProviderNetwork with NICs.',
   },
   {
@@ -348,7 +358,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      'egress.mode Distributed without SNAT and the hybrid overlay need a nodeAttachment in the Vpc; the latter also an IPv4 range.',
+      'The Vpc lacks a nodeAttachment. A Subnet needs one if it combines egress.mode Distributed with snat: Disabled. The Subnet in hybridOverlay.subnet needs one too, and must also have an IPv4 range.',
     cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode or hybridOverlay.subnet.',
   },
   {
@@ -358,8 +368,9 @@ export const reasonEntries = [
     kinds: ['NetworkConfig', 'NodeNetwork'],
     endedBy: 'person',
     traits: ['hasTunnels'],
-    meaning: 'The hybrid overlay cannot share UDP port 4789 with EVPN or VXLAN tunnels. Whichever came first keeps it.',
-    cure: 'Give the hybrid overlay and the foreign nodes another port, or remove one of the two.',
+    meaning:
+      'The hybrid overlay cannot share UDP port 4789 with EVPN or with VXLAN tunnels between nodes. The feature that you enabled first keeps the port.',
+    cure: 'Choose another hybridOverlay.port and configure it on the nodes without Subnetes too, or switch off one of the two features.',
   },
   {
     reason: 'InterfaceInUse',
@@ -377,7 +388,7 @@ export const reasonEntries = [
     kinds: ['MirrorSession'],
     endedBy: 'person',
     meaning:
-      'Another session or the mirror of whole nodes copies to the same interface, or another session copies the same pods to the same sink.',
+      'Another MirrorSession, or mirroring.nodeMirror of the NetworkConfig, sends its copies to the same interface. Or another MirrorSession copies the same pods to the same destination.',
     cure: 'Create a session with another interface, for example mirror1, or delete the session that the message names.',
   },
   {
@@ -420,7 +431,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['BGPPeer'],
     endedBy: 'person',
-    meaning: 'Routers could not use a route to this pool or Subnet. The other entries are announced.',
+    meaning:
+      'The nodes do not announce a pool or Subnet from spec.announce, because traffic that routers sent there would not work. The other entries are announced.',
     cure: "Change the Subnet's egress as the message says, or remove the entry.",
   },
   {
@@ -430,8 +442,8 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'person',
     meaning:
-      'A Subnet overlaps something that is announced, or a network of the nodes. The other entries are announced.',
-    cure: 'Remove one of the two entries.',
+      'A Subnet in spec.announce overlaps another announced range, or a network of the nodes. The other entries are announced.',
+    cure: 'Remove one of the overlapping entries from spec.announce.',
   },
   {
     reason: 'PasswordInvalid',
@@ -475,7 +487,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Vpc'],
     endedBy: 'person',
-    meaning: 'A next hop is in no Subnet of the Vpc.',
+    meaning: "The next hop of one of the Vpc's routes is not in any Subnet of the Vpc.",
     cure: 'Choose a next hop inside a Subnet of this Vpc, or create that Subnet.',
   },
   {
@@ -485,8 +497,8 @@ export const reasonEntries = [
     kinds: ['Vpc'],
     endedBy: 'person',
     meaning:
-      'A listed Service has no ClusterIP, nodes do not reach one in clusterServices, or one in servicesForNodes has endpoints outside of this Vpc.',
-    cure: 'List a Service with a ClusterIP. In clusterServices its endpoints must be in a Vpc with nodeAttachment or on nodes, in servicesForNodes in this Vpc.',
+      "A Service that the Vpc lists can't be connected. The Service has no ClusterIP, or its endpoints are in the wrong network.",
+    cure: 'List only Services that have a ClusterIP. A Service in clusterServices needs endpoints on nodes or in a Vpc with nodeAttachment. A Service in servicesForNodes needs all its endpoints in this Vpc.',
   },
   {
     reason: 'ServiceHasEndpoints',
@@ -494,7 +506,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NetworkAttachment'],
     endedBy: 'person',
-    meaning: 'A Service in spec.services leads elsewhere: it has a selector, or type ExternalName.',
+    meaning:
+      "Subnetes can't manage the endpoints of a Service in spec.services, because the Service has a selector or the type ExternalName.",
     cure: 'Create the Service again without a selector, or remove the entry.',
   },
   {
@@ -512,7 +525,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet', 'Egress'],
     endedBy: 'person',
-    meaning: 'A named Gateway belongs to another Vpc.',
+    meaning: 'One of the Gateways that the object lists belongs to a different Vpc.',
     cure: 'Name Gateways of the Vpc that the message names.',
   },
   {
@@ -521,7 +534,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet', 'Egress'],
     endedBy: 'person',
-    meaning: 'None of the Gateways has one of the snatAddresses, or serves the address of the snatService.',
+    meaning:
+      'The requested source address, from snatAddresses or from the Service in snatService, does not belong to any of the listed Gateways.',
     cure: 'Write an address that status.addresses of one of the Gateways shows, or list the Gateway that serves the Service.',
   },
   {
@@ -539,7 +553,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'The Subnet of the pod has egress.mode None, so nothing may enter or leave its Vpc there.',
+    meaning:
+      "A floating IP can't lead to this pod, because the pod's Subnet has egress.mode None, which forbids all traffic with the outside.",
     cure: 'Choose another target, or ask the network admin for another egress.mode.',
   },
   {
@@ -548,7 +563,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'The pod is on a physical network, and answers through the router there instead of a Gateway.',
+    meaning:
+      "A floating IP can't lead to a pod on a physical network, because the pod's replies go to the physical router instead of the Gateway.",
     cure: "Use the pod's own address from outside, or choose another target.",
   },
   {
@@ -591,7 +607,7 @@ export const reasonEntries = [
     reason: 'Programmed',
     type: 'Programmed',
     status: 'True',
-    meaning: 'The rows of this resource are in the database.',
+    meaning: "The object's configuration has been written to OVN's database.",
     cure: '',
   },
   {
@@ -599,15 +615,15 @@ export const reasonEntries = [
     type: 'Programmed',
     status: 'True',
     meaning:
-      'The present spec cannot be programmed, so the rows of the earlier generation in observedGeneration stay in effect.',
-    cure: 'See Accepted and ResolvedRefs.',
+      "The current spec can't be applied, so the last working configuration stays in effect. The condition's observedGeneration says which version of the spec that is.",
+    cure: 'See the conditions Accepted and ResolvedRefs for the cause.',
   },
   {
     reason: 'NameTaken',
     type: 'Programmed',
     status: 'False',
     endedBy: 'person',
-    meaning: 'Another row in the database has a name that must be unique.',
+    meaning: "Subnetes can't create a row in OVN's database, because another row already has the same name.",
     cure: 'Rename or delete the row that the message names.',
   },
   {
@@ -616,8 +632,9 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'time',
     traits: ['needsCure', 'starting'],
-    meaning: 'Nothing is in the database, because the resource is not accepted or a reference is missing.',
-    cure: 'See Accepted and ResolvedRefs.',
+    meaning:
+      'Subnetes has not configured the object in OVN, because the object is not accepted or refers to a missing object.',
+    cure: 'See the conditions Accepted and ResolvedRefs for the cause.',
   },
   {
     reason: 'Unsupported',
@@ -625,7 +642,7 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'person',
     traits: ['stallsAtOnce'],
-    meaning: 'The installed version of OVN or Open vSwitch does not support it.',
+    meaning: 'The spec uses a feature that the installed version of OVN or Open vSwitch does not support.',
     cure: 'Install the version that the message names, or remove the field.',
   },
   {
@@ -634,7 +651,7 @@ export const reasonEntries = [
     status: 'Unknown',
     endedBy: 'time',
     traits: ['needsCure'],
-    meaning: 'The database does not answer.',
+    meaning: "OVN's database does not answer.",
     cure: "Check that OVN's database servers run and that NetworkConfig default names them.",
   },
   {
@@ -642,7 +659,7 @@ export const reasonEntries = [
     type: 'Programmed',
     status: 'False',
     endedBy: 'person',
-    meaning: 'Another client keeps changing the rows of this resource.',
+    meaning: "Another program keeps changing this object's rows in OVN's database.",
     cure: 'Stop the other client that writes to the database.',
   },
   {
@@ -651,7 +668,7 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'time',
     meaning:
-      'Many owners of rows disappeared at once without being deleted; the rows stay until a second check confirms it.',
+      'Many objects vanished from the API server at once, without deletion events. Subnetes keeps their configuration in OVN until a second check confirms that they are gone.',
     cure: 'Check whether resources were lost, for example after a restore of the cluster.',
   },
   {
@@ -660,7 +677,7 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'person',
     traits: ['needsCure'],
-    meaning: 'A bug in Subnetes; the rows stay as they are.',
+    meaning: "Subnetes hit a bug, and leaves the object's configuration in OVN unchanged.",
     cure: 'Report a bug with the message.',
   },
   {
@@ -686,7 +703,8 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['VpcPeering'],
     traits: ['withoutEffect'],
-    meaning: 'One side reaches nothing of the other: there is no Subnet yet, or none that the spec lists.',
+    meaning:
+      'One of the two Vpcs shares no addresses with the other, because it has no Subnet, or none within the ranges that the VpcPeering lists.',
     cure: 'Create a Subnet, or change cidrs and peerCidrs.',
   },
   {
@@ -696,7 +714,8 @@ export const reasonEntries = [
     kinds: ['VpcPeering'],
     severity: 'risk',
     traits: ['withoutEffect'],
-    meaning: 'A range is left out: it overlaps another one that is reached already, or no Subnet has it.',
+    meaning:
+      'The peering works, except for one range. That range overlaps a network that the other Vpc already reaches, or does not belong to any Subnet.',
     cure: 'Replace the Subnet by one with another range, or correct cidrs and peerCidrs.',
   },
   {
@@ -706,7 +725,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'VpcClass', 'VpcClaim'],
     severity: 'risk',
     meaning:
-      'Its pods work, but it or one of its pools has no free address. A VpcClaim is not accepted for this reason while its class has no free range.',
+      'Running pods work, but the Subnet or one of its address pools has no free address. For a VpcClass, no free range is left, so new VpcClaims are not accepted and report this reason too.',
     cure: 'Widen spec.cidrs or create a second Subnet, as the message says, or add ranges to the pool.',
   },
   {
@@ -714,8 +733,9 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['VpcClaim'],
-    meaning: 'The network works, and one side of a peering has not agreed.',
-    cure: 'Ask the other team to name this claim, or write the uid that the message gives.',
+    meaning:
+      "The VpcClaim's network works, but a peering is not active, because the two VpcClaims do not both list each other in spec.peers.",
+    cure: 'Ask the other team to list this VpcClaim in spec.peers. If the other VpcClaim was recreated, copy its new uid from the message into your spec.peers.',
   },
   {
     reason: 'PodsElsewhere',
@@ -723,7 +743,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['Subnet', 'VpcClaim'],
     meaning:
-      'The network works, and older pods that it selects run in another Vpc. The separate condition PodsElsewhere names these pods.',
+      'The network works, but some pods that it selects started before it existed, and still run in another Vpc. The separate condition PodsElsewhere names these pods.',
     cure: 'Recreate the pods that the message names.',
   },
   {
@@ -733,7 +753,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'VpcClaim', 'IP', 'NetworkAttachment'],
     endedBy: 'time',
     meaning:
-      'Pods started just before this object, and lack the address or interface that it gives. Subnetes is evicting them. The object works for all other pods.',
+      'Some pods started just before this object was created, and so lack the address or interface that it defines. Subnetes is evicting these pods. The object works for all other pods.',
     cure: 'Wait. If a PodDisruptionBudget never allows the eviction, delete the pods that the message names.',
   },
   {
@@ -744,7 +764,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['stallsAtOnce'],
     meaning:
-      'Pods started just before this object and run in another Vpc, and Subnetes does not evict them. The network works for all other pods.',
+      'Some pods started just before this object was created, and so run in the wrong Vpc. Subnetes does not evict these pods. The network works for all other pods.',
     cure: 'Recreate the pods that the message names. The label subnetes.io/default-subnet: never on their namespace prevents a repetition.',
   },
   {
@@ -753,7 +773,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['IP'],
     traits: ['portWasUp'],
-    meaning: "The pod's port is connected.",
+    meaning: "The pod's interface is connected to the network.",
     cure: '',
   },
   {
@@ -763,7 +783,8 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     traits: ['portWasUp'],
-    meaning: 'A node arrived with the same address. The IP keeps it, and both answer on the physical network.',
+    meaning:
+      'A node that joined the cluster has the same address as this IP object. The IP object keeps the address, so the address is in use twice on the physical network.',
     cure: 'Give the node another address, or replace the IP.',
   },
   {
@@ -772,7 +793,8 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['IP'],
     traits: ['portWasUp'],
-    meaning: "The pod's port is connected, but its node cannot lead the kubelet's network probes into the Vpc.",
+    meaning:
+      "The pod's interface is connected, but the kubelet's HTTP, TCP and gRPC probes can't reach the pod in its private Vpc.",
     cure: 'Use exec probes, set spec.nodeAttachment of the Vpc, or see status.privateProbes of the NodeNetwork.',
   },
   {
@@ -788,7 +810,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['QoSPolicy', 'SecurityGroup', 'Egress', 'NetworkAttachment'],
-    meaning: 'It applies to every selected pod.',
+    meaning: 'The object is in effect for every pod that it selects.',
     cure: '',
   },
   {
@@ -796,7 +818,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['SecurityGroup'],
-    meaning: 'An egress rule names addresses of Services, and rules apply after load balancing.',
+    meaning:
+      'An egress rule lists ClusterIPs, which never match, because rules see a packet after its destination has been translated to an endpoint.',
     cure: "Name a group with the Service's pods, or the addresses of its endpoints.",
   },
   {
@@ -804,7 +827,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['SecurityGroup'],
-    meaning: 'A rule matches every node only because one of its ranges contains the join network.',
+    meaning:
+      'A rule matches all addresses of all nodes, only because one of its ranges contains the join network, the internal range that links the nodes to a Vpc.',
     cure: 'Set spec.policyRanges: Exact in the NetworkConfig.',
   },
   {
@@ -812,7 +836,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['QoSPolicy', 'SecurityGroup', 'MirrorSession', 'Egress', 'NetworkAttachment'],
-    meaning: 'No pod matches; it takes effect with the first pod that does.',
+    meaning: 'The object selects no pod at the moment. It takes effect as soon as a pod matches.',
     cure: '',
   },
   {
@@ -833,7 +857,7 @@ export const reasonEntries = [
     severity: 'risk',
     rank: 150,
     meaning:
-      "The node's main routing table has over 20,000 routes of one family, so the agent does not check Subnets against them.",
+      "The node's main routing table has over 20,000 IPv4 or IPv6 routes, so the agent no longer checks whether Subnets overlap these routes.",
     cure: 'Let the program that writes these routes use another table.',
   },
   {
@@ -842,7 +866,8 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['NodeNetwork'],
     rank: 130,
-    meaning: 'Some of the nodes that the agent probes through the overlay do not answer, or only to small packets.',
+    meaning:
+      "The node's test packets through the tunnels to some other nodes get no reply, or only the small test packets do.",
     cure: 'Check the tunnel port and the MTU on the path to the nodes that the message names.',
   },
   {
@@ -858,7 +883,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['IP', 'NetworkAttachment'],
-    meaning: 'The interface is for pods that ask for it through Multus, and none of the selected pods has.',
+    meaning:
+      'Pods get this interface only if they request it through Multus, and none of the selected pods has requested it.',
     cure: 'Install Multus, and name the NetworkAttachment in the annotation k8s.v1.cni.cncf.io/networks of the pod.',
   },
   {
@@ -867,7 +893,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NetworkAttachment'],
     endedBy: 'person',
-    meaning: 'A selected pod cannot start, because its IP for the interface is refused.',
+    meaning: "A selected pod cannot start, because Subnetes has not accepted the IP object for the pod's interface.",
     cure: 'See the condition of the IP that the message names.',
   },
   {
@@ -884,7 +910,8 @@ export const reasonEntries = [
     status: 'True',
     severity: 'risk',
     kinds: ['BGPPeer'],
-    meaning: 'The status of a Service has an address of a node, a router or another holder. It is not announced.',
+    meaning:
+      "The nodes do not announce a Service's load balancer address, because a node, a router or another part of the cluster uses the same address.",
     cure: 'Give the Service another address, or narrow the cidr in announce.',
   },
   {
@@ -909,8 +936,8 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['QoSPolicy', 'Egress', 'NetworkAttachment', 'FlowExport'],
-    meaning: 'Another object governs some of the selected pods or nodes.',
-    cure: 'See the message. Often other priorities or narrower selectors help.',
+    meaning: 'For some of the selected pods or nodes, another object takes precedence over this one.',
+    cure: 'The message names the other object. Change the priorities, or narrow the selectors.',
   },
   {
     reason: 'Shadowed',
@@ -919,15 +946,16 @@ export const reasonEntries = [
     kinds: ['QoSPolicy', 'Egress', 'NetworkAttachment', 'FlowExport'],
     severity: 'risk',
     traits: ['withoutEffect'],
-    meaning: 'Another object governs all selected pods or nodes.',
-    cure: 'See the message. Often other priorities or narrower selectors help.',
+    meaning:
+      'This object has no effect, because another object takes precedence for all the pods or nodes that it selects.',
+    cure: 'The message names the other object. Change the priorities, or narrow the selectors.',
   },
   {
     reason: 'Active',
     type: 'Ready',
     status: 'True',
     kinds: ['Gateway'],
-    meaning: 'A node carries the traffic, and the requested number of nodes is ready.',
+    meaning: 'The Gateway has an active node, and all the standby nodes that it requests.',
     cure: '',
   },
   {
@@ -944,7 +972,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['Gateway'],
     severity: 'risk',
-    meaning: 'A node carries the traffic, and fewer nodes than requested are ready.',
+    meaning: 'The Gateway has an active node, but fewer standby nodes than it requests.',
     cure: 'Select more nodes, or lower placement.replicas.',
   },
   {
@@ -969,7 +997,7 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'time',
     traits: ['needsCure', 'fromNodes', 'starting'],
-    meaning: 'Some nodes have not applied it yet.',
+    meaning: "Some nodes have not applied the object's configuration yet.",
     cure: 'Wait. If this stays, see the NodeNetworks that are not ready.',
   },
   {
@@ -987,7 +1015,7 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'person',
     traits: ['portWasUp'],
-    meaning: 'It is being deleted, and keeps working until nothing uses it.',
+    meaning: 'The object is being deleted, but keeps working until nothing uses it.',
     cure: 'Delete the objects that the message names, or wait until they are gone.',
   },
   {
@@ -996,7 +1024,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'time',
-    meaning: "The node has not connected the pod's port yet.",
+    meaning: "The node has not connected the pod's interface yet.",
     cure: "If this stays, see the node's NodeNetwork and kubectl describe pod.",
   },
   {
@@ -1006,7 +1034,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'time',
     traits: ['portWasUp'],
-    meaning: "The pod's port is no longer connected.",
+    meaning: "The pod's interface is no longer connected to the network.",
     cure: "See the node's NodeNetwork.",
   },
   {
@@ -1016,7 +1044,8 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     traits: ['portWasUp'],
-    meaning: 'The VirtualMachine has another macAddress than its IP, so the port drops what the guest sends.',
+    meaning:
+      "The VirtualMachine's macAddress differs from the MAC address in its IP object, so the anti-spoofing check drops the guest's packets.",
     cure: 'Restart the machine with a macAddress that is free. If you wrote spec.mac in the IP, make the two equal.',
   },
   {
@@ -1035,7 +1064,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'time',
     traits: ['fromNodes'],
-    meaning: 'No node carries the Gateway that translates the floating address.',
+    meaning: 'The Gateway that performs the NAT for this floating IP has no working node.',
     cure: 'See the conditions of the Gateway.',
   },
   {
@@ -1055,7 +1084,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'Egress'],
     endedBy: 'time',
     traits: ['fromNodes', 'starting'],
-    meaning: 'None of the named Gateways carries traffic.',
+    meaning: 'None of the Gateways that the object lists is ready to carry traffic.',
     cure: 'See the conditions of the Gateways.',
   },
   {
@@ -1065,7 +1094,7 @@ export const reasonEntries = [
     kinds: ['Subnet'],
     endedBy: 'time',
     traits: ['fromNodes'],
-    meaning: 'The ProviderNetwork is ready on no node.',
+    meaning: "No node is connected to the Subnet's physical network (its ProviderNetwork).",
     cure: 'See the conditions of the ProviderNetwork.',
   },
   {
@@ -1075,7 +1104,8 @@ export const reasonEntries = [
     kinds: ['Gateway', 'RemoteCluster', 'VpcPeering'],
     endedBy: 'person',
     traits: ['fromNodes'],
-    meaning: 'No selected node is ready, allows gateways and, for a Gateway, is connected to the ProviderNetwork.',
+    meaning:
+      'None of the selected nodes can carry the traffic. A node must be Ready, and its NodeNetwork must not deny Gateways. For a Gateway, the node must also be connected to the ProviderNetwork.',
     cure: 'See status.nodes, the NodeNetworks and the ProviderNetwork.',
   },
   {
@@ -1084,7 +1114,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Gateway'],
     endedBy: 'time',
-    meaning: 'No physical router answers to BFD, so nothing leaves.',
+    meaning: 'No physical router answers BFD, so no traffic leaves through the Gateway.',
     cure: 'Configure BFD on the routers, or write external.bfd: Disabled.',
   },
   {
@@ -1094,7 +1124,7 @@ export const reasonEntries = [
     traits: ['fromNodes'],
     kinds: ['Gateway', 'BGPPeer', 'VpcPeering'],
     endedBy: 'time',
-    meaning: 'The node that has the traffic cannot forward it, and no healthy node has taken over.',
+    meaning: 'The node that should forward the traffic is broken, and no healthy node has taken over.',
     cure: 'Repair the node that the message names, or select more nodes.',
   },
   {
@@ -1114,7 +1144,7 @@ export const reasonEntries = [
     kinds: ['Gateway'],
     endedBy: 'time',
     traits: ['fromNodes'],
-    meaning: 'No node has claimed the Gateway yet.',
+    meaning: "None of the Gateway's nodes has become its active node yet.",
     cure: 'See the NodeNetworks of the nodes that status.nodes names.',
   },
   {
@@ -1134,8 +1164,9 @@ export const reasonEntries = [
     kinds: ['RemoteCluster'],
     endedBy: 'time',
     traits: ['offerUnheard'],
-    meaning: 'The other API server does not answer, or its certificate is not trusted. What was heard stays in force.',
-    cure: 'Check spec.server, the way there, and ca.crt in the Secret.',
+    meaning:
+      "The other cluster's API server does not answer, or its certificate is not trusted. Traffic continues with the last information from that cluster.",
+    cure: 'Check spec.server, the network path to that server, and ca.crt in the Secret.',
   },
   {
     reason: 'AccessDenied',
@@ -1144,7 +1175,8 @@ export const reasonEntries = [
     kinds: ['RemoteCluster'],
     endedBy: 'person',
     traits: ['offerUnheard'],
-    meaning: 'The other API server refuses the token. What was heard stays in force.',
+    meaning:
+      "The other cluster's API server refuses the token. Traffic continues with the last information from that cluster.",
     cure: 'Run subnetes connect again.',
   },
   {
@@ -1154,7 +1186,7 @@ export const reasonEntries = [
     kinds: ['RemoteCluster'],
     endedBy: 'person',
     traits: ['offerUnheard'],
-    meaning: 'spec.server leads to a cluster of another name.',
+    meaning: 'The cluster at spec.server has a clusterName that differs from the name of this RemoteCluster.',
     cure: 'Correct spec.server, or create the RemoteCluster again with that name.',
   },
   {
@@ -1164,8 +1196,9 @@ export const reasonEntries = [
     kinds: ['RemoteCluster'],
     endedBy: 'person',
     traits: ['offerUnheard'],
-    meaning: 'The offer of the other cluster is malformed. The last valid one stays in force.',
-    cure: 'Run the same release in both clusters, and let only the controller write the status there.',
+    meaning:
+      'The information that the other cluster publishes in status.offer of its RemoteCluster is malformed. This cluster keeps using the last valid version.',
+    cure: 'Run the same release in both clusters, and let only the Subnetes controller write the status of RemoteClusters.',
   },
   {
     reason: 'WaitingForPeer',
@@ -1173,8 +1206,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['RemoteCluster', 'VpcPeering'],
     endedBy: 'time',
-    meaning: 'The other cluster has no RemoteCluster for this one, or no mirror image of the VpcPeering.',
-    cure: 'Ask its admin to create what the message names.',
+    meaning: 'The other cluster has no RemoteCluster for this cluster, or no matching VpcPeering.',
+    cure: "Ask the other cluster's admin to create the object that the message names.",
   },
   {
     reason: 'EncryptionRequired',
@@ -1192,8 +1225,8 @@ export const reasonEntries = [
     kinds: ['RemoteCluster', 'VpcPeering'],
     endedBy: 'person',
     meaning:
-      'A border node of the other cluster has the address of a node of this cluster or of a third one, and gets no tunnel.',
-    cure: 'Write spec.tunnel.externalAddress into its NodeNetwork there.',
+      'Subnetes creates no tunnel to a node of the other cluster, because a node of this cluster or of a third cluster has the same address.',
+    cure: "In the other cluster, write a unique address into spec.tunnel.externalAddress of that node's NodeNetwork.",
   },
   {
     reason: 'LinkDown',
@@ -1201,7 +1234,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['VpcPeering'],
     endedBy: 'time',
-    meaning: 'The active border node has no BFD session with the other cluster.',
+    meaning:
+      'The node that carries the traffic between the clusters (the active border node) gets no BFD replies from the other cluster.',
     cure: 'Open the UDP port that the message names between the border nodes.',
   },
   {
@@ -1220,7 +1254,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['BGPPeer'],
     endedBy: 'time',
-    meaning: 'The speaker does not run on the nodes.',
+    meaning: 'The pods of the BGP speaker do not run on the selected nodes.',
     cure: 'Wait for its pods to start. If this stays: kubectl -n subnetes-system describe daemonset bgp.',
   },
   {
@@ -1229,7 +1263,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['BGPPeer'],
     endedBy: 'person',
-    meaning: 'The nodes lack the NIC, or the default route, by which the router is named.',
+    meaning:
+      'An entry of spec.routers identifies a router by a NIC or as the default gateway, but the nodes have no such NIC or no default route.',
     cure: 'Correct spec.routers, or select other nodes.',
   },
   {
@@ -1239,7 +1274,7 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'person',
     meaning: 'The routers have sent more routes than maxLearnt allows, so the sessions have ended.',
-    cure: 'Narrow learn, use learnExactly, or raise maxLearnt.',
+    cure: 'Accept fewer routes with spec.learn or spec.learnExactly, or raise spec.maxLearnt.',
   },
   {
     reason: 'BFDPortTaken',
@@ -1257,7 +1292,7 @@ export const reasonEntries = [
     kinds: ['ProviderNetwork', 'FlowExport'],
     endedBy: 'person',
     traits: ['fromNodes'],
-    meaning: 'Some selected nodes are not connected.',
+    meaning: 'Some selected nodes have failed to connect to the physical network, or to set up the flow export.',
     cure: 'See status.failing, and correct the interface or the nodeSelector.',
   },
   {
@@ -1275,7 +1310,7 @@ export const reasonEntries = [
     kinds: ['MirrorSession', 'NetworkConfig'],
     endedBy: 'time',
     traits: ['needsCure'],
-    meaning: 'The copies cannot be delivered.',
+    meaning: "The mirrored packets can't be delivered to their destination.",
     cure: 'See the pod or node that the message names.',
   },
   {
@@ -1328,7 +1363,7 @@ export const reasonEntries = [
     rank: 50,
     traits: ['needsCure', 'fromNodes', 'hasTunnels'],
     meaning:
-      "The node's nftables rules are not in place: pods may send with their own addresses, and Vpcs may reach each other.",
+      "The agent could not install the node's nftables rules. Pods' packets may leave the node without SNAT, and Vpcs may be able to reach each other.",
     cure: "Install nftables on the node; see the agent's log there.",
   },
   {
@@ -1340,7 +1375,7 @@ export const reasonEntries = [
     rank: 60,
     traits: ['hasTunnels'],
     meaning:
-      "The node's own firewall denies tunnels, the southbound database or traffic of pods, or the agent cannot read it.",
+      "The node's own firewall blocks the tunnels, OVN's southbound database or pod traffic. The reason also appears if the agent can't read the firewall's rules.",
     cure: 'Add the rule that the message names. docs/install/requirements.md lists all ports.',
   },
   {
@@ -1362,7 +1397,7 @@ export const reasonEntries = [
     kinds: ['NetworkConfig'],
     endedBy: 'time',
     traits: ['needsCure'],
-    meaning: 'Encryption is being switched on or off, and some traffic between nodes may be clear.',
+    meaning: 'Encryption is being switched on or off, and some traffic between nodes may be unencrypted.',
     cure: 'If it lasts, check the nodes that the message names, and that UDP 51880 and 51881 are open between them.',
   },
   {
@@ -1373,8 +1408,9 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 100,
     traits: ['hasTunnels'],
-    meaning: "Another program's VXLAN device has the port and the VNI of the hybrid overlay.",
-    cure: 'Restart a node that has left another network plugin, or choose another hybridOverlay.port.',
+    meaning:
+      "Another program's VXLAN device on the node uses the same UDP port and VNI as spec.hybridOverlay of the NetworkConfig.",
+    cure: 'If the device is left over from a previous network plugin, reboot the node. Otherwise choose another hybridOverlay.port.',
   },
   {
     reason: 'PeersOmitted',
@@ -1382,7 +1418,8 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['NetworkConfig'],
     severity: 'risk',
-    meaning: 'The hybrid overlay leaves out some nodes or endpoints, or ignores their latest change. The others work.',
+    meaning:
+      'The hybrid overlay could not connect some nodes or VXLAN endpoints, or could not apply their latest settings. All other nodes and endpoints work.',
     cure: 'Follow the messages in status.hybridOverlay.omitted.',
   },
   {
@@ -1414,7 +1451,7 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 120,
     traits: ['hasTunnels'],
-    meaning: 'None of the nodes that the agent probes through the overlay answers full-size packets.',
+    meaning: "The node's full-size test packets through the tunnels get no reply from any of the nodes that it tests.",
     cure: 'Open the tunnel port between the nodes, or correct the MTU, as the message says.',
   },
   {
@@ -1423,7 +1460,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet'],
     endedBy: 'person',
-    meaning: 'Another Subnet has the VNI. The pods work, but the Subnet is not stretched.',
+    meaning:
+      'Another Subnet has the same EVPN VNI. The pods work, but this Subnet is not connected to the EVPN fabric.',
     cure: 'Choose another VNI, or remove evpn from one of the two.',
   },
   {
@@ -1476,7 +1514,7 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 90,
     traits: ['hasTunnels'],
-    meaning: "The node's interface carries smaller packets than the pods' MTU and the tunnel need.",
+    meaning: "The MTU of the node's interface is smaller than the pods' MTU plus the tunnel headers.",
     cure: "Raise the MTU of the node's interface, or lower spec.mtu of the Subnets or of the NetworkConfig.",
   },
   {
@@ -1487,7 +1525,8 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 80,
     traits: ['needsCure', 'hasTunnels'],
-    meaning: 'Moving a NIC into its bridge cut off the node, so the change was reverted.',
+    meaning:
+      'The node lost its connection when the agent attached a NIC to an Open vSwitch bridge, so the agent reverted that change.',
     cure: 'See status.providerNetworks, and check what the NIC is connected to.',
   },
   {

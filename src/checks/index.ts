@@ -12,7 +12,7 @@ import { ruleFindings } from './rule-findings.ts';
 import { settingsOf } from './settings.ts';
 import { workloadFindings } from './workload-findings.ts';
 
-/** The options of {@link enableChecks}. The lists of several calls add up. */
+/** The options of {@link enableChecks}. If you call the function several times, the lists from all calls are combined. */
 export interface CheckOptions {
   /** Objects that the cluster has and the App only refers to, as `Kind/name` or `Kind/namespace/name`. */
   readonly existing?: readonly string[];
@@ -24,7 +24,7 @@ export interface CheckOptions {
 
 /**
  * Makes each synthesis check all charts of the App together. Errors fail the synthesis, and warnings go to the standard error. Call this
- * function before `app.synth()`, with the App or any of its constructs. The patterns call it by themselves.
+ * function before `app.synth()`, with the App or any of its constructs. `Network` and `ClaimedNetwork` call it automatically.
  */
 export function enableChecks(scope: IConstruct, options: CheckOptions = {}): void {
   if (!Construct.isConstruct(scope)) throw new Error('enableChecks takes the App, or one of its constructs.');
@@ -44,7 +44,10 @@ export function enableChecks(scope: IConstruct, options: CheckOptions = {}): voi
   validateOnce(app, () => report(app));
 }
 
-/** Ignores the findings with one code, such as `NoMatchingPods`, in a construct and its children. Each message ends with its code. */
+/**
+ * Suppresses the errors and warnings of `enableChecks` that have a given code, such as `NoMatchingPods`, in a construct and its
+ * children. Each message ends with its code.
+ */
 export function ignoreFinding(scope: IConstruct, code: string): void {
   if (!Construct.isConstruct(scope) || typeof code !== 'string')
     throw new Error("ignoreFinding takes a construct and a code, for example ignoreFinding(db, 'NoMatchingPods').");

@@ -12,11 +12,11 @@ import type { Subnet } from './subnet.ts';
  */
 export interface BGPPeerSpecProps {
   /**
-   * The nodes, by their labels. The default is all.
+   * Selects the nodes that open BGP sessions. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The AS number of the nodes, unless a NodeNetwork has its own.
+   * The AS number of the nodes. A node's NodeNetwork can override it with spec.bgp.localASN.
    */
   readonly localASN: number;
   /**
@@ -24,7 +24,7 @@ export interface BGPPeerSpecProps {
    */
   readonly routers: readonly BGPRouterProps[];
   /**
-   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
+   * The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
    */
   readonly passwordKey?: string;
   /**
@@ -36,7 +36,7 @@ export interface BGPPeerSpecProps {
    */
   readonly holdSeconds?: number;
   /**
-   * The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
+   * The prefixes that the nodes announce. If several entries cover a prefix, the first entry sets its BGP attributes, such as communities.
    */
   readonly announce?: readonly BGPAnnouncementProps[];
   /**
@@ -44,11 +44,11 @@ export interface BGPPeerSpecProps {
    */
   readonly maxLearnt?: number;
   /**
-   * The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+   * The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
    */
   readonly learnExactly?: readonly string[];
   /**
-   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
+   * The nodes accept BGP routes to destinations inside these networks, and use them for the pods' outgoing traffic. By default, the nodes accept no routes.
    */
   readonly learn?: readonly string[];
 }
@@ -58,15 +58,15 @@ export interface BGPPeerSpecProps {
  */
 export interface BGPRouterProps {
   /**
-   * The router's address; the session carries routes of this family.
+   * The router's address. The session carries only routes of the same address family, IPv4 or IPv6.
    */
   readonly address?: string;
   /**
-   * The node's NIC at whose other end the router is (BGP unnumbered); the session carries both families.
+   * The node's NIC that is connected directly to the router (BGP unnumbered). The session carries both IPv4 and IPv6 routes.
    */
   readonly interface?: string;
   /**
-   * The next hop of each node's own default route in this family.
+   * Makes each node open a session with its own default gateway of this address family.
    */
   readonly defaultGateway?: 'IPv4' | 'IPv6';
   /**
@@ -74,7 +74,7 @@ export interface BGPRouterProps {
    */
   readonly asn?: number;
   /**
-   * How many hops away the router may be. If omitted, it is a neighbour.
+   * How many hops away the router may be (multihop BGP). If omitted, the router must be directly connected.
    */
   readonly maxHops?: number;
 }
@@ -84,15 +84,15 @@ export interface BGPRouterProps {
  */
 export interface BGPAnnouncementProps {
   /**
-   * The addresses that Services have from this pool.
+   * Announces the addresses that Services have been assigned from this LoadBalancerIPPool.
    */
   readonly loadBalancerIPPool?: LoadBalancerIPPool | string;
   /**
-   * The ranges of this Subnet.
+   * Announces the address ranges of this Subnet.
    */
   readonly subnet?: Subnet | string;
   /**
-   * The addresses in this network that another controller gave to Services of type LoadBalancer.
+   * Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
    */
   readonly cidr?: string;
   /**
@@ -100,15 +100,15 @@ export interface BGPAnnouncementProps {
    */
   readonly hostRoutes?: boolean;
   /**
-   * The communities of these routes.
+   * The BGP communities that the nodes attach to the routes of this entry.
    */
   readonly communities?: readonly string[];
   /**
-   * The local preference of these routes, which only iBGP routers get.
+   * The BGP local preference of this entry's routes. It is sent only to iBGP routers.
    */
   readonly localPreference?: number;
   /**
-   * How many more times the node's AS number stands in the path that eBGP routers get.
+   * How many extra times a node prepends its AS number to the AS path, which makes eBGP routers prefer other routes.
    */
   readonly prepend?: number;
 }
@@ -121,7 +121,7 @@ export interface BGPPeerProps {
   readonly spec: BGPPeerSpecProps;
 }
 
-/** BGP sessions between nodes and routers, in which the nodes announce addresses of the cluster and learn routes for their Vpcs. */
+/** Configures BGP sessions between nodes and your routers. The nodes announce addresses of the cluster, and can learn routes for the pods' outgoing traffic. */
 export class BGPPeer extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'BGPPeer';

@@ -27,15 +27,15 @@ export interface EgressSpecProps {
    */
   readonly destinations?: readonly string[];
   /**
-   * The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
+   * The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
    */
   readonly gateways: readonly (Gateway | string)[];
   /**
-   * Whether packets leave with an address of the Gateway; with Disabled they keep the pod's own address, to which hosts outside can then connect. Default: "Enabled".
+   * Whether the Gateway replaces the pods' source address with its own address. With Disabled, packets keep the pod's address, and external hosts can connect to that address. Default: "Enabled".
    */
   readonly snat?: 'Enabled' | 'Disabled';
   /**
-   * A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+   * A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
    */
   readonly snatService?: ServiceName;
   /**
@@ -52,7 +52,7 @@ export interface EgressProps {
   readonly spec: EgressSpecProps;
 }
 
-/** Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets. */
+/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets. */
 export class Egress extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Egress';

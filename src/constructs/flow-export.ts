@@ -19,7 +19,7 @@ export interface FlowExportSpecProps {
    */
   readonly collectors: readonly FlowExportCollectorProps[];
   /**
-   * The nodes that export, by their labels. The default is all.
+   * Selects the nodes that export flow records. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -27,11 +27,11 @@ export interface FlowExportSpecProps {
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
+   * Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly (Vpc | string)[];
   /**
-   * The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive.
+   * The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic.
    */
   readonly sampling?: number;
   /**
@@ -45,11 +45,11 @@ export interface FlowExportSpecProps {
  */
 export interface FlowExportCollectorProps {
   /**
-   * Its address, which the nodes reach.
+   * The collector's IP address, which the nodes must be able to reach.
    */
   readonly address: string;
   /**
-   * Its UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
+   * The collector's UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
    */
   readonly port: number;
 }
@@ -62,7 +62,7 @@ export interface FlowExportProps {
   readonly spec: FlowExportSpecProps;
 }
 
-/** Reports to collectors which flows the nodes forward between pods, and to and from them, or what policies decide about them. */
+/** Exports flow records to IPFIX, sFlow or NetFlow collectors. The records describe either the pods' traffic, or the connections that policies allow and drop. */
 export class FlowExport extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'FlowExport';

@@ -16,11 +16,11 @@ export interface GatewaySpecProps {
    */
   readonly vpc: Vpc | string;
   /**
-   * The order among the Gateways that a Subnet names: the smaller number wins, equal ones share the flows. Default: 500.
+   * If a Subnet names several Gateways, its traffic uses the ready Gateway with the smallest priority. Gateways with the same priority share the traffic. Default: 500.
    */
   readonly priority?: number;
   /**
-   * The External Subnet, and the addresses of the Gateway in it.
+   * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
    */
   readonly external: GatewayExternalProps;
   /**
@@ -28,7 +28,7 @@ export interface GatewaySpecProps {
    */
   readonly floatingAddresses?: 'Centralized' | 'Distributed';
   /**
-   * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
   /**
@@ -38,7 +38,7 @@ export interface GatewaySpecProps {
 }
 
 /**
- * The External Subnet, and the addresses of the Gateway in it.
+ * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
  */
 export interface GatewayExternalProps {
   /**
@@ -46,7 +46,7 @@ export interface GatewayExternalProps {
    */
   readonly subnet?: Subnet | string;
   /**
-   * The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
+   * The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
    */
   readonly addresses?: readonly string[];
   /**
@@ -54,33 +54,33 @@ export interface GatewayExternalProps {
    */
   readonly nextHops?: readonly string[];
   /**
-   * Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway. Default: "Disabled".
+   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address. Default: "Disabled".
    */
   readonly bfd?: 'Enabled' | 'Disabled';
   /**
-   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
    */
   readonly nodeAddress?: boolean;
 }
 
 /**
- * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+ * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
  */
 export interface GatewayPlacementProps {
   /**
-   * Selects nodes by their labels. The default is all.
+   * Selects the candidate nodes by their labels. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The number of nodes that can carry the traffic, the active one included. Default: 2.
+   * The number of nodes that run the Gateway. One of them is active, and the others are standbys. Default: 2.
    */
   readonly replicas?: number;
   /**
-   * The preferred nodes, the most preferred first.
+   * The nodes to use if possible, in order of preference.
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always.
+   * With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
@@ -90,25 +90,25 @@ export interface GatewayPlacementProps {
  */
 export interface OutsideQoSProps {
   /**
-   * The limit for what comes from outside.
+   * The rate limit for incoming traffic from external networks.
    */
   readonly ingress?: OutsideRateLimitProps;
   /**
-   * The limit for what leaves.
+   * The rate limit for outgoing traffic to external networks.
    */
   readonly egress?: OutsideRateLimitProps;
 }
 
 /**
- * The limit for what comes from outside.
+ * The rate limit for incoming traffic from external networks.
  */
 export interface OutsideRateLimitProps {
   /**
-   * Bits per second.
+   * The maximum rate, in bits per second.
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once. The default is half a second of the rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -121,7 +121,7 @@ export interface GatewayProps {
   readonly spec: GatewaySpecProps;
 }
 
-/** Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby. */
+/** A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys. */
 export class Gateway extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Gateway';

@@ -10,41 +10,41 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface InspectionSpecProps {
   /**
-   * The first packet of a connection, whose sender or receiver is a pod of this namespace; in namespace subnetes-system any pod.
+   * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
    */
   readonly packet?: InspectionPacketProps;
   /**
-   * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+   * Requests a log of the connections of the pods in the Inspection's namespace. An Inspection in subnetes-system can show the connections of all pods.
    */
   readonly flows?: InspectionFlowsProps;
   /**
-   * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
+   * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
    */
   readonly object?: InspectionObjectProps;
 }
 
 /**
- * The first packet of a connection, whose sender or receiver is a pod of this namespace; in namespace subnetes-system any pod.
+ * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
  */
 export interface InspectionPacketProps {
   /**
-   * The pod that sends it.
+   * The pod that sends the packet.
    */
   readonly pod?: string;
   /**
-   * The namespace of that pod; absent means this one.
+   * The namespace of the sending pod. The default is the Inspection's namespace.
    */
   readonly namespace?: string;
   /**
-   * The sender's address, for one that is named by no pod.
+   * The packet's source address, if you do not name a sending pod.
    */
   readonly from?: string;
   /**
-   * The address that it is sent to: of a pod, a Service, a node or a host outside.
+   * The packet's destination address, which can belong to a pod, a Service, a node or an external host.
    */
   readonly to: string;
   /**
-   * The protocol. Default: "TCP".
+   * The packet's protocol. Default: "TCP".
    */
   readonly protocol?: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
   /**
@@ -54,57 +54,57 @@ export interface InspectionPacketProps {
 }
 
 /**
- * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+ * Requests a log of the connections of the pods in the Inspection's namespace. An Inspection in subnetes-system can show the connections of all pods.
  */
 export interface InspectionFlowsProps {
   /**
-   * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+   * Whether the controller keeps reporting new connections. To keep the reports coming, the client must update the annotation subnetes.io/renewed every minute.
    */
   readonly follow?: boolean;
   /**
-   * How far back in the history the answer begins, in seconds.
+   * Also shows past connections, up to this many seconds old.
    */
   readonly sinceSeconds?: number;
   /**
-   * The namespace of a pod at one end.
+   * Shows only connections to or from pods in this namespace.
    */
   readonly namespace?: string;
   /**
-   * The name of that pod.
+   * Shows only connections to or from the pod with this name.
    */
   readonly pod?: string;
   /**
-   * The labels of that pod, as kubectl -l takes them.
+   * Shows only connections to or from pods that match this label selector, written as for kubectl -l.
    */
   readonly selector?: string;
   /**
-   * The Vpc of that pod.
+   * Shows only connections to or from pods in this Vpc.
    */
   readonly vpc?: string;
   /**
-   * The port of the receiver or of its Service.
+   * Shows only connections to this port of a pod or Service.
    */
   readonly port?: number;
   /**
-   * What happened to the connection.
+   * Shows only the connections that policies allowed, or only those that they dropped.
    */
   readonly verdict?: 'Allowed' | 'Dropped';
 }
 
 /**
- * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
+ * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
  */
 export interface InspectionObjectProps {
   /**
-   * Its kind, for example Service.
+   * The object's kind, for example Service.
    */
   readonly kind: string;
   /**
-   * Its namespace; absent means this one.
+   * The object's namespace. The default is the Inspection's namespace.
    */
   readonly namespace?: string;
   /**
-   * Its name.
+   * The object's name.
    */
   readonly name: string;
 }
@@ -117,7 +117,7 @@ export interface InspectionProps {
   readonly spec: InspectionSpecProps;
 }
 
-/** One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows. */
+/** An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it. */
 export class Inspection extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Inspection';

@@ -19,7 +19,7 @@ export interface IPSpecProps {
    */
   readonly interface?: string;
   /**
-   * Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions.
+   * Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
    */
   readonly floating?: boolean;
   /**
@@ -31,7 +31,7 @@ export interface IPSpecProps {
    */
   readonly addresses?: readonly string[];
   /**
-   * The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
+   * The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
    */
   readonly mac?: string;
   /**
@@ -47,11 +47,11 @@ export interface IPSpecProps {
    */
   readonly node?: string;
   /**
-   * How the pod gets this interface; only the controller writes it.
+   * The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
    */
   readonly attachment?: IPAttachmentProps;
   /**
-   * Rates for the traffic of a floating address with the outside. The default is no limit.
+   * Rate limits for the external traffic of a floating IP. The default is no limit.
    */
   readonly qos?: OutsideQoSProps;
 }
@@ -71,7 +71,7 @@ export interface IPVirtualProps {
  */
 export interface IPTargetProps {
   /**
-   * The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
+   * The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
@@ -85,7 +85,7 @@ export interface IPTargetProps {
 }
 
 /**
- * How the pod gets this interface; only the controller writes it.
+ * The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
  */
 export interface IPAttachmentProps {
   /**
@@ -93,7 +93,7 @@ export interface IPAttachmentProps {
    */
   readonly name?: string;
   /**
-   * On the IP of eth0: the additional interfaces that the pod gets together with it.
+   * The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
    */
   readonly interfaces?: readonly string[];
   /**
@@ -101,7 +101,7 @@ export interface IPAttachmentProps {
    */
   readonly routes?: readonly PodRouteProps[];
   /**
-   * What the interface is instead of a virtual Ethernet pair.
+   * The device that backs the pod's interface, if it is not the usual veth pair.
    */
   readonly device?: PodDeviceProps;
 }
@@ -121,11 +121,11 @@ export interface PodRouteProps {
 }
 
 /**
- * What the interface is instead of a virtual Ethernet pair.
+ * The device that backs the pod's interface, if it is not the usual veth pair.
  */
 export interface PodDeviceProps {
   /**
-   * A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+   * Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
    */
   readonly resource?: string;
   /**
@@ -145,29 +145,29 @@ export interface PodVhostUserProps {
 }
 
 /**
- * Rates for the traffic of a floating address with the outside. The default is no limit.
+ * Rate limits for the external traffic of a floating IP. The default is no limit.
  */
 export interface OutsideQoSProps {
   /**
-   * The limit for what comes from outside.
+   * The rate limit for incoming traffic from external networks.
    */
   readonly ingress?: OutsideRateLimitProps;
   /**
-   * The limit for what leaves.
+   * The rate limit for outgoing traffic to external networks.
    */
   readonly egress?: OutsideRateLimitProps;
 }
 
 /**
- * The limit for what comes from outside.
+ * The rate limit for incoming traffic from external networks.
  */
 export interface OutsideRateLimitProps {
   /**
-   * Bits per second.
+   * The maximum rate, in bits per second.
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once. The default is half a second of the rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -180,7 +180,7 @@ export interface IPProps {
   readonly spec: IPSpecProps;
 }
 
-/** The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc. */
+/** The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod. */
 export class IP extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'IP';

@@ -11,7 +11,7 @@ import type { Subnet } from './subnet.ts';
  */
 export interface LoadBalancerIPPoolSpecProps {
   /**
-   * The External Subnet that the addresses come from; a Gateway of the Service's Vpc on this Subnet serves them.
+   * The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
    */
   readonly subnet?: Subnet | string;
   /**
@@ -19,15 +19,15 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * Single addresses, or the first and last of a range.
+   * The pool's addresses, each written as a single address or as a range FIRST-LAST.
    */
   readonly ranges?: readonly string[];
   /**
-   * The Services that may have an address from here, by their labels. The default is all.
+   * Selects the Services that may get an address from this pool. The default is all Services.
    */
   readonly serviceSelector?: LabelSelector;
   /**
-   * The namespaces whose Services may have an address from here, by their labels. The default is all.
+   * Selects the namespaces whose Services may get an address from this pool. The default is all namespaces.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
@@ -35,13 +35,13 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * What one namespace may take from cidrs and ranges. The default is no limit.
+   * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimitsProps;
 }
 
 /**
- * What one namespace may take from cidrs and ranges. The default is no limit.
+ * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimitsProps {
   /**

@@ -10,15 +10,15 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface MirrorSessionSpecProps {
   /**
-   * The pods of this namespace, by their labels; {} selects all.
+   * Selects the pods of this namespace whose traffic is copied. {} selects all pods.
    */
   readonly podSelector: LabelSelector;
   /**
-   * The direction of the copied packets, seen from the pods: Ingress is what they receive. Default: "Both".
+   * Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send. Default: "Both".
    */
   readonly direction?: 'Ingress' | 'Egress' | 'Both';
   /**
-   * Where the copies go: exactly one of its fields.
+   * The destination of the copied packets. Set exactly one of its fields.
    */
   readonly sink: MirrorSessionSinkProps;
   /**
@@ -28,39 +28,39 @@ export interface MirrorSessionSpecProps {
 }
 
 /**
- * Where the copies go: exactly one of its fields.
+ * The destination of the copied packets. Set exactly one of its fields.
  */
 export interface MirrorSessionSinkProps {
   /**
-   * An interface on the pods' nodes, which tcpdump shows; needs spec.mirroring.nodeInterfaces of the NetworkConfig.
+   * Sends the copies to an interface on each pod's node, where you can capture them with tcpdump. The NetworkConfig must permit this in spec.mirroring.nodeInterfaces.
    */
   readonly nodeInterface?: MirrorSessionNodeInterfaceProps;
   /**
-   * A pod of this namespace.
+   * Sends the copies to a pod of this namespace.
    */
   readonly pod?: MirrorSessionPodProps;
   /**
-   * A collector that takes GRE; needs spec.mirroring.collectors of the NetworkConfig.
+   * Sends the copies to a collector through a GRE tunnel. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
    */
   readonly gre?: MirrorSessionGreProps;
   /**
-   * A collector that takes ERSPAN; needs spec.mirroring.collectors of the NetworkConfig.
+   * Sends the copies to a collector by ERSPAN. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
    */
   readonly erspan?: MirrorSessionErspanProps;
 }
 
 /**
- * An interface on the pods' nodes, which tcpdump shows; needs spec.mirroring.nodeInterfaces of the NetworkConfig.
+ * Sends the copies to an interface on each pod's node, where you can capture them with tcpdump. The NetworkConfig must permit this in spec.mirroring.nodeInterfaces.
  */
 export interface MirrorSessionNodeInterfaceProps {
   /**
-   * The interface's name, which no other session has. Default: "mirror0".
+   * The name of the interface, which no other MirrorSession may use. Default: "mirror0".
    */
   readonly name?: string;
 }
 
 /**
- * A pod of this namespace.
+ * Sends the copies to a pod of this namespace.
  */
 export interface MirrorSessionPodProps {
   /**
@@ -70,7 +70,7 @@ export interface MirrorSessionPodProps {
 }
 
 /**
- * A collector that takes GRE; needs spec.mirroring.collectors of the NetworkConfig.
+ * Sends the copies to a collector through a GRE tunnel. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
  */
 export interface MirrorSessionGreProps {
   /**
@@ -84,7 +84,7 @@ export interface MirrorSessionGreProps {
 }
 
 /**
- * A collector that takes ERSPAN; needs spec.mirroring.collectors of the NetworkConfig.
+ * Sends the copies to a collector by ERSPAN. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
  */
 export interface MirrorSessionErspanProps {
   /**
@@ -92,7 +92,7 @@ export interface MirrorSessionErspanProps {
    */
   readonly remote: string;
   /**
-   * The ERSPAN session, which the collector sees; sessions to one collector need different ones. Default: 1.
+   * The ERSPAN session ID that the collector sees. MirrorSessions that send to the same collector need different IDs. Default: 1.
    */
   readonly index?: number;
 }

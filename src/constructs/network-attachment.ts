@@ -11,11 +11,11 @@ import type { Subnet } from './subnet.ts';
  */
 export interface NetworkAttachmentSpecProps {
   /**
-   * The pods of this namespace, by their labels; {} selects all.
+   * Selects the pods of this namespace that get the interface. {} selects all pods.
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
+   * The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
    */
   readonly interface: string;
   /**
@@ -23,11 +23,11 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly subnet?: Subnet | string;
   /**
-   * The order among NetworkAttachments that give a pod the same interface: the smaller number wins. Default: 500.
+   * If several NetworkAttachments give a pod an interface with the same name, the one with the smallest priority applies. Default: 500.
    */
   readonly priority?: number;
   /**
-   * WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name. Default: "WithPod".
+   * When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose. Default: "WithPod".
    */
   readonly provision?: 'WithPod' | 'OnRequest';
   /**
@@ -35,7 +35,7 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly routes?: readonly PodRouteProps[];
   /**
-   * Services of this namespace, without a selector, whose endpoints are this interface of the pods; the controller writes their EndpointSlices.
+   * Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
    */
   readonly services?: readonly string[];
   /**
@@ -63,7 +63,7 @@ export interface PodRouteProps {
  */
 export interface PodDeviceProps {
   /**
-   * A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+   * Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
    */
   readonly resource?: string;
   /**
@@ -90,7 +90,7 @@ export interface NetworkAttachmentProps {
   readonly spec: NetworkAttachmentSpecProps;
 }
 
-/** Gives selected pods of its namespace an additional network interface, or a device as eth0. */
+/** Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0. */
 export class NetworkAttachment extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NetworkAttachment';

@@ -14,15 +14,15 @@ export interface NetworkConfigSpecProps {
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
   /**
-   * Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled.
+   * Whether WireGuard encrypts the tunnels between the nodes. The default is Disabled.
    */
   readonly encryption?: 'Enabled' | 'Disabled';
   /**
-   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
+   * Connects the pod network by plain VXLAN to nodes that do not run Subnetes, such as Windows nodes, and to other VXLAN endpoints. It is off by default.
    */
   readonly hybridOverlay?: HybridOverlayProps;
   /**
-   * The name by which other clusters know this one; RemoteClusters need it.
+   * The name by which other clusters know this cluster. You must set it before you can connect clusters with RemoteCluster objects.
    */
   readonly clusterName?: string;
   /**
@@ -30,39 +30,39 @@ export interface NetworkConfigSpecProps {
    */
   readonly mtu?: number;
   /**
-   * The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
+   * The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
    */
   readonly podCidrs?: readonly string[];
   /**
-   * The ranges of the nodes' addresses in Vpcs whose nodeAttachment names none, at most one of each family. Default: ["100.64.0.0/16","fd00:100:64::/112"].
+   * The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6. Default: ["100.64.0.0/16","fd00:100:64::/112"].
    */
   readonly joinCidrs?: readonly string[];
   /**
-   * Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+   * Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
-   * The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
+   * The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
    */
   readonly serviceCidrs?: readonly string[];
   /**
-   * How long a released address is not reused, in seconds, unless no other address is free. Default: 30.
+   * How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free. Default: 30.
    */
   readonly quarantineSeconds?: number;
   /**
-   * With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
+   * With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy.
+   * Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies.
+   * What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
+   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
@@ -70,37 +70,37 @@ export interface NetworkConfigSpecProps {
    */
   readonly connectionsPerPod?: number;
   /**
-   * The clusterServices of Vpcs that do not set the field. The default is none.
+   * The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * The cluster's DNS server, from whose answers policies with domain names learn addresses. Default: {"service":{"namespace":"kube-system","name":"kube-dns"},"retentionSeconds":3600}.
+   * Describes the cluster's DNS server. Subnetes reads this server's responses to learn the addresses of the domain names that policies allow. Default: {"service":{"namespace":"kube-system","name":"kube-dns"},"retentionSeconds":3600}.
    */
   readonly dns?: NetworkConfigDnsProps;
   /**
-   * The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
+   * How many minutes of past connections the controller keeps for the command subnetes flows --since. If omitted, Subnetes logs connections only while somebody runs subnetes flows.
    */
   readonly flowHistoryMinutes?: number;
   /**
-   * How fast nodes detect a failed gateway node; one setting for the whole cluster. Default: {"minRxMilliseconds":300,"minTxMilliseconds":300,"multiplier":3}.
+   * The BFD timers, which decide how fast nodes detect that a Gateway's node has failed. They apply to the whole cluster. Default: {"minRxMilliseconds":300,"minTxMilliseconds":300,"multiplier":3}.
    */
   readonly bfd?: NetworkConfigBfdProps;
   /**
-   * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods. Default: {"nodeInterfaces":"Denied"}.
+   * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes. Default: {"nodeInterfaces":"Denied"}.
    */
   readonly mirroring?: NetworkConfigMirroringProps;
   /**
-   * Where the OVN databases are. The default is the controller's and agents' own settings.
+   * The addresses of the OVN databases. If omitted, the controller and the agents use their command-line flags.
    */
   readonly database?: NetworkConfigDatabaseProps;
 }
 
 /**
- * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
+ * Connects the pod network by plain VXLAN to nodes that do not run Subnetes, such as Windows nodes, and to other VXLAN endpoints. It is off by default.
  */
 export interface HybridOverlayProps {
   /**
-   * The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
+   * The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
    */
   readonly agent?: 'Flannel' | 'OVNKubernetes';
   /**
@@ -120,7 +120,7 @@ export interface HybridOverlayProps {
    */
   readonly endpoints?: readonly HybridOverlayEndpointProps[];
   /**
-   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied.
+   * The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -130,7 +130,7 @@ export interface HybridOverlayProps {
  */
 export interface HybridOverlayEndpointProps {
   /**
-   * The name of the endpoint in messages.
+   * A name that identifies the endpoint in status messages.
    */
   readonly name: string;
   /**
@@ -138,17 +138,17 @@ export interface HybridOverlayEndpointProps {
    */
   readonly address: string;
   /**
-   * The MAC address of the endpoint's router in the VNI.
+   * The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
    */
   readonly mac: string;
   /**
-   * The IPv4 ranges behind the endpoint, inside the shared Subnet.
+   * The IPv4 ranges that nodes route to this endpoint. They must lie inside the Subnet that hybridOverlay.subnet names.
    */
   readonly cidrs: readonly string[];
 }
 
 /**
- * The cluster's DNS server, from whose answers policies with domain names learn addresses.
+ * Describes the cluster's DNS server. Subnetes reads this server's responses to learn the addresses of the domain names that policies allow.
  */
 export interface NetworkConfigDnsProps {
   /**
@@ -156,25 +156,25 @@ export interface NetworkConfigDnsProps {
    */
   readonly service?: ServiceName;
   /**
-   * The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+   * The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
    */
   readonly clusterDomain?: string;
   /**
-   * How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
+   * For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
    */
   readonly retentionSeconds?: number;
 }
 
 /**
- * How fast nodes detect a failed gateway node; one setting for the whole cluster.
+ * The BFD timers, which decide how fast nodes detect that a Gateway's node has failed. They apply to the whole cluster.
  */
 export interface NetworkConfigBfdProps {
   /**
-   * The shortest interval between two received packets, in milliseconds. Default: 300.
+   * The shortest interval between two received BFD packets, in milliseconds. Default: 300.
    */
   readonly minRxMilliseconds?: number;
   /**
-   * The shortest interval between two sent packets, in milliseconds. Default: 300.
+   * The shortest interval between two sent BFD packets, in milliseconds. Default: 300.
    */
   readonly minTxMilliseconds?: number;
   /**
@@ -184,15 +184,15 @@ export interface NetworkConfigBfdProps {
 }
 
 /**
- * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
+ * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
  */
 export interface NetworkConfigMirroringProps {
   /**
-   * Whether sessions may copy to interfaces of the nodes, where the nodes' administrators can read the traffic. Default: "Denied".
+   * Whether MirrorSessions may copy packets to interfaces of the nodes, where the nodes' administrators can read them. Default: "Denied".
    */
   readonly nodeInterfaces?: 'Allowed' | 'Denied';
   /**
-   * The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
+   * The address ranges of the collectors to which MirrorSessions may send copies by GRE or ERSPAN. By default, no collector is permitted.
    */
   readonly collectors?: readonly string[];
   /**
@@ -204,7 +204,7 @@ export interface NetworkConfigMirroringProps {
    */
   readonly nodeMirror?: NetworkConfigNodeMirrorProps;
   /**
-   * The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
+   * The maximum number of active MirrorSessions in one namespace. Open vSwitch supports only 32 mirrors on a node, and this quota keeps one namespace from using them all. The default is no limit.
    */
   readonly sessionsPerNamespace?: number;
 }
@@ -222,13 +222,13 @@ export interface NetworkConfigNodeMirrorProps {
    */
   readonly interface?: string;
   /**
-   * The direction of the copied packets, seen from the pods: Ingress is what they receive. Default: "Both".
+   * Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send. Default: "Both".
    */
   readonly direction?: 'Ingress' | 'Egress' | 'Both';
 }
 
 /**
- * Where the OVN databases are. The default is the controller's and agents' own settings.
+ * The addresses of the OVN databases. If omitted, the controller and the agents use their command-line flags.
  */
 export interface NetworkConfigDatabaseProps {
   /**

@@ -10,11 +10,11 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface NodeFlowsSpecProps {
   /**
-   * The least time between two reports, in milliseconds.
+   * The minimum time between two reports of the node's agent, in milliseconds.
    */
   readonly intervalMilliseconds: number;
   /**
-   * The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+   * Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
    */
   readonly newestReader?: string;
 }
@@ -27,7 +27,7 @@ export interface NodeFlowsProps {
   readonly spec: NodeFlowsSpecProps;
 }
 
-/** The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows. */
+/** An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows. */
 export class NodeFlows extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NodeFlows';

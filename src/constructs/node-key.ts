@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface NodeKeySpecProps {
   /**
-   * The address of the node's tunnels.
+   * The IP address that the node uses for its tunnels to other nodes.
    */
   readonly address: string;
   /**
@@ -24,11 +24,11 @@ export interface NodeKeySpecProps {
  */
 export interface NodePublicKeyProps {
   /**
-   * The generation that the key belongs to.
+   * The key's sequence number, which increases with each key rotation.
    */
   readonly generation: number;
   /**
-   * The public key of WireGuard, in Base64.
+   * The node's WireGuard public key, in Base64.
    */
   readonly publicKey: string;
 }
@@ -41,7 +41,7 @@ export interface NodeKeyProps {
   readonly spec: NodeKeySpecProps;
 }
 
-/** The public keys with which other nodes encrypt to one node, written by the controller. */
+/** An internal object in which the controller publishes a node's WireGuard public keys. Other nodes use the keys to encrypt traffic to that node. */
 export class NodeKey extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NodeKey';

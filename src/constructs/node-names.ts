@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface NodeNamesSpecProps {
   /**
-   * The addresses by domain name, as policies write the name; absent while the node does not forward DNS queries.
+   * The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
    */
   readonly names?: {
     /**
@@ -19,7 +19,7 @@ export interface NodeNamesSpecProps {
     readonly [k: string]: readonly string[];
   };
   /**
-   * Addresses whose time is over, by domain name: connections to them go on, and new ones are not allowed.
+   * The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
    */
   readonly expired?: {
     /**
@@ -37,7 +37,7 @@ export interface NodeNamesProps {
   readonly spec: NodeNamesSpecProps;
 }
 
-/** The addresses that pods of one node received in DNS answers for the domain names in policies, written by the node's agent. */
+/** An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names. */
 export class NodeNames extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NodeNames';

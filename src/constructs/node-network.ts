@@ -15,11 +15,11 @@ export interface NodeNetworkSpecProps {
    */
   readonly tunnel?: NodeNetworkTunnelProps;
   /**
-   * Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed.
+   * With Denied, no Gateway runs on this node, which is useful during maintenance. The default is Allowed.
    */
   readonly gateway?: 'Allowed' | 'Denied';
   /**
-   * The node's own uplinks of ProviderNetworks, which go before those that the ProviderNetworks name.
+   * The NICs that connect this node to physical networks. An entry overrides the NIC that the ProviderNetwork's spec.uplinks chooses for this node.
    */
   readonly providerNetworks?: readonly NodeNetworkUplinkProps[];
   /**
@@ -27,11 +27,11 @@ export interface NodeNetworkSpecProps {
    */
   readonly bgp?: NodeNetworkBGPSettingsProps;
   /**
-   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
+   * With Enabled, Open vSwitch offloads packet forwarding to NICs that support it. The setting takes effect when Open vSwitch restarts. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
   /**
-   * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+   * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
    */
   readonly dpdk?: NodeNetworkDPDKProps;
 }
@@ -59,15 +59,15 @@ export interface NodeNetworkTunnelProps {
  */
 export interface NodeNetworkUplinkProps {
   /**
-   * The ProviderNetwork.
+   * The name of the ProviderNetwork.
    */
   readonly name: ProviderNetwork | string;
   /**
-   * The node's NIC.
+   * The node's NIC that is connected to the physical network.
    */
   readonly interface: string;
   /**
-   * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
    */
   readonly shared?: boolean;
 }
@@ -77,21 +77,21 @@ export interface NodeNetworkUplinkProps {
  */
 export interface NodeNetworkBGPSettingsProps {
   /**
-   * The node's AS number, which goes before that of its BGPPeers.
+   * The node's AS number, which overrides spec.localASN of the BGPPeers that select the node.
    */
   readonly localASN?: number;
 }
 
 /**
- * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+ * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
  */
 export interface NodeNetworkDPDKProps {
   /**
-   * The numbers of the CPUs that poll for packets, each with one thread.
+   * The IDs of the CPUs that poll for packets. DPDK runs one thread on each of them.
    */
   readonly cores: readonly number[];
   /**
-   * The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
+   * The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
    */
   readonly memoryGiB?: number;
   /**
@@ -117,7 +117,7 @@ export interface NodeNetworkDPDKNICProps {
    */
   readonly interface?: string;
   /**
-   * The prefix length with which the NIC gets spec.tunnel.address.
+   * The prefix length of the NIC's IP address. The address itself comes from spec.tunnel.address.
    */
   readonly prefixLength: number;
   /**
@@ -138,7 +138,7 @@ export interface NodeNetworkProps {
   readonly spec?: NodeNetworkSpecProps;
 }
 
-/** One node's settings and its state as its agent reports it. It has the Node's name. */
+/** The network settings of one node, and the status that the node's Subnetes agent reports. A NodeNetwork has the same name as its Node. */
 export class NodeNetwork extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NodeNetwork';

@@ -10,11 +10,11 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface ProviderNetworkSpecProps {
   /**
-   * Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+   * Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
    */
   readonly staticRoutes?: boolean;
   /**
-   * The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected.
+   * The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
    */
   readonly uplinks: readonly ProviderNetworkUplinkProps[];
   /**
@@ -28,19 +28,19 @@ export interface ProviderNetworkSpecProps {
  */
 export interface ProviderNetworkUplinkProps {
   /**
-   * The nodes, by their labels. The default is all.
+   * Selects the nodes that use this entry. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The NIC.
+   * The node's NIC that is connected to the physical network.
    */
   readonly interface?: string;
   /**
-   * Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+   * If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
    */
   readonly routed?: boolean;
   /**
-   * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
    */
   readonly shared?: boolean;
 }
@@ -53,7 +53,7 @@ export interface ProviderNetworkProps {
   readonly spec: ProviderNetworkSpecProps;
 }
 
-/** A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge. */
+/** A physical (underlay) network, and the NIC that connects each node to it. Subnetes connects that NIC to an Open vSwitch bridge. */
 export class ProviderNetwork extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'ProviderNetwork';

@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface QoSPolicySpecProps {
   /**
-   * The pods of this namespace, by their labels; {} selects all.
+   * Selects the pods of this namespace to which the limits apply. {} selects all pods.
    */
   readonly podSelector: LabelSelector;
   /**
@@ -26,7 +26,7 @@ export interface QoSPolicySpecProps {
    */
   readonly egress?: QoSPolicyEgressProps;
   /**
-   * Limits and marks for part of the traffic, which then does not count against ingress and egress; the first matching rule applies.
+   * Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
    */
   readonly rules?: readonly QoSPolicyRuleProps[];
 }
@@ -40,7 +40,7 @@ export interface QoSPolicyIngressProps {
    */
   readonly rate: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -54,7 +54,7 @@ export interface QoSPolicyEgressProps {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
   /**
@@ -76,7 +76,7 @@ export interface QoSPolicyRuleProps {
    */
   readonly direction: 'Ingress' | 'Egress';
   /**
-   * The peers' ranges. The default is every peer.
+   * The remote address ranges that the rule matches. The default is all addresses.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -88,15 +88,15 @@ export interface QoSPolicyRuleProps {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
   /**
-   * No limit except the Subnet's.
+   * Exempts the matching traffic from this QoSPolicy's limits. A limit in the Subnet's spec.qos still applies.
    */
   readonly unlimited?: boolean;
   /**
-   * The DSCP value that packets get; Egress only.
+   * The DSCP value to set in matching packets. It is allowed only with the direction Egress.
    */
   readonly dscp?: number;
 }
@@ -109,7 +109,7 @@ export interface QoSPolicyProps {
   readonly spec: QoSPolicySpecProps;
 }
 
-/** Limits what each selected pod sends and receives, and marks what it sends. */
+/** Limits the bandwidth at which each selected pod sends and receives, and can set a DSCP mark on the packets that the pod sends. */
 export class QoSPolicy extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'QoSPolicy';

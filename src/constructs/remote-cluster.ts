@@ -14,11 +14,11 @@ export interface RemoteClusterSpecProps {
    */
   readonly server: string;
   /**
-   * The Secret in subnetes-system with token and ca.crt for that server.
+   * The Secret in subnetes-system that has the credentials for the other cluster's API server, in the keys token and ca.crt.
    */
   readonly secret: string;
   /**
-   * Which nodes may be border nodes; they must also be Ready and allow gateways. Default: {"replicas":2}.
+   * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
    */
   readonly placement?: RemoteClusterPlacementProps;
   /**
@@ -32,19 +32,19 @@ export interface RemoteClusterSpecProps {
 }
 
 /**
- * Which nodes may be border nodes; they must also be Ready and allow gateways.
+ * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
  */
 export interface RemoteClusterPlacementProps {
   /**
-   * Selects nodes by their labels. The default is all.
+   * Selects the candidate nodes by their labels. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The number of border nodes, the active one included. Default: 2.
+   * The number of nodes that can carry the traffic to the other cluster. One of them is active, and the others are standbys. Default: 2.
    */
   readonly replicas?: number;
   /**
-   * The preferred nodes, the most preferred first.
+   * The nodes to use if possible, in order of preference.
    */
   readonly preferredNodes?: readonly string[];
 }
@@ -57,7 +57,7 @@ export interface RemoteClusterProps {
   readonly spec: RemoteClusterSpecProps;
 }
 
-/** Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster. */
+/** Another cluster that runs Subnetes, whose Vpcs you can connect to your own Vpcs. The object's name must equal spec.clusterName in that cluster's NetworkConfig. */
 export class RemoteCluster extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'RemoteCluster';

@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface SecurityGroupSpecProps {
   /**
-   * Selects pods of this namespace; an empty selector selects all, absent means none.
+   * Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -18,15 +18,15 @@ export interface SecurityGroupSpecProps {
    */
   readonly interfaces?: readonly string[];
   /**
-   * Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
+   * Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
    */
   readonly ipSelector?: LabelSelector;
   /**
-   * The connections that members accept. The default is none.
+   * The connections that the group's members accept. If omitted, the group allows no incoming connections.
    */
   readonly ingress?: readonly SecurityGroupRuleProps[];
   /**
-   * The connections that members may open: an empty list allows none, absent means that the group does not limit them.
+   * The connections that the group's members may open. An empty list allows none. If omitted, the group does not restrict outgoing connections.
    */
   readonly egress?: readonly SecurityGroupRuleProps[];
 }
@@ -40,7 +40,7 @@ export interface SecurityGroupRuleProps {
    */
   readonly name: string;
   /**
-   * The other ends of the connections. The default is everybody.
+   * The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
    */
   readonly peers?: readonly SecurityGroupPeerProps[];
   /**
@@ -54,7 +54,7 @@ export interface SecurityGroupRuleProps {
  */
 export interface SecurityGroupPeerProps {
   /**
-   * The name of a SecurityGroup, whose members are the peers, if they are in the same Vpc or in a peered one.
+   * The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
    */
   readonly group?: SecurityGroup | string;
   /**
@@ -93,7 +93,7 @@ export interface SecurityGroupProps {
   readonly spec: SecurityGroupSpecProps;
 }
 
-/** Interfaces of pods that accept only the traffic that the rules allow. Rules of other groups can name the group, in any namespace. NetworkPolicies add to it: a packet passes if either allows it. */
+/** A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it. */
 export class SecurityGroup extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'SecurityGroup';

@@ -13,7 +13,7 @@ import type { Vpc } from './vpc.ts';
  */
 export interface SubnetSpecProps {
   /**
-   * Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies. Default: "Overlay".
+   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
    */
   readonly type?: 'Overlay' | 'External' | 'Unmanaged';
   /**
@@ -21,11 +21,11 @@ export interface SubnetSpecProps {
    */
   readonly vpc?: Vpc | string;
   /**
-   * Where the physical network of an External Subnet is; optional for type Unmanaged.
+   * The physical network and VLAN of the Subnet. The field is required for the type External, and optional for the type Unmanaged.
    */
   readonly physical?: SubnetPhysicalProps;
   /**
-   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended. Default: [].
+   * The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family. Default: [].
    */
   readonly cidrs?: readonly string[];
   /**
@@ -37,7 +37,7 @@ export interface SubnetSpecProps {
    */
   readonly excludes?: readonly string[];
   /**
-   * Ranges of this Subnet for some of its pods; the other pods get addresses outside of all pools, and an address in two pools belongs to the first.
+   * Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
    */
   readonly pools?: readonly SubnetPoolProps[];
   /**
@@ -45,7 +45,7 @@ export interface SubnetSpecProps {
    */
   readonly mtu?: number;
   /**
-   * Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
+   * Makes this a default Subnet, which gives addresses to the pods that no other Subnet selects. If there are several default Subnets, they must be in one Vpc and have different priorities.
    */
   readonly default?: boolean;
   /**
@@ -53,23 +53,23 @@ export interface SubnetSpecProps {
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
+   * Limits the Subnet to the pods with these labels, within the namespaces that namespaceSelector selects. The default is all pods of these namespaces.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The order among Subnets that serve one pod: the smaller number wins. Default: 500.
+   * If several Subnets select a pod, the Subnet with the smallest priority comes first. Default: 500.
    */
   readonly priority?: number;
   /**
-   * Which namespaces may name this Subnet in an IP of their own. Default: {"from":"Served"}.
+   * Which namespaces may request addresses of this Subnet explicitly, by naming it in an IP object or a NetworkAttachment. Default: {"from":"Served"}.
    */
   readonly allowedNamespaces?: SubnetAllowedNamespacesProps;
   /**
-   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
+   * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
    */
   readonly virtualIPs?: SubnetVirtualIPsProps;
   /**
@@ -77,7 +77,7 @@ export interface SubnetSpecProps {
    */
   readonly limits?: SubnetLimitsProps;
   /**
-   * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets. Default: {"marking":"Allowed"}.
+   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos?: SubnetQoSProps;
   /**
@@ -89,25 +89,25 @@ export interface SubnetSpecProps {
    */
   readonly isolation?: SubnetIsolationProps;
   /**
-   * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask. Default: {"mode":"Disabled","leaseSeconds":3600}.
+   * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client. Default: {"mode":"Disabled","leaseSeconds":3600}.
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
-   * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
    */
   readonly evpn?: SubnetEVPNProps;
   /**
-   * IPv6 router advertisements; addresses always come from an IP, never from SLAAC. Default: {"mode":"Disabled"}.
+   * The IPv6 router advertisements that the Subnet sends. Subnetes always assigns the addresses itself, so pods and virtual machines can't use SLAAC. Default: {"mode":"Disabled"}.
    */
   readonly routerAdvertisements?: SubnetRouterAdvertisementsProps;
 }
 
 /**
- * Where the physical network of an External Subnet is; optional for type Unmanaged.
+ * The physical network and VLAN of the Subnet. The field is required for the type External, and optional for the type Unmanaged.
  */
 export interface SubnetPhysicalProps {
   /**
-   * The ProviderNetwork whose uplinks lead there.
+   * The ProviderNetwork that names the nodes' NICs on this physical network.
    */
   readonly providerNetwork: ProviderNetwork | string;
   /**
@@ -115,7 +115,7 @@ export interface SubnetPhysicalProps {
    */
   readonly routerAddresses?: readonly string[];
   /**
-   * The VLAN tag of the network on the uplinks. The default is untagged.
+   * The VLAN ID of the physical network. If omitted, packets are untagged.
    */
   readonly vlan?: number;
 }
@@ -129,11 +129,11 @@ export interface SubnetPoolProps {
    */
   readonly name: string;
   /**
-   * Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
    */
   readonly ranges: readonly string[];
   /**
-   * The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
+   * Selects the namespaces whose pods get their addresses from this pool. The default is all namespaces that use the Subnet.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
@@ -143,21 +143,21 @@ export interface SubnetPoolProps {
 }
 
 /**
- * Which namespaces may name this Subnet in an IP of their own.
+ * Which namespaces may request addresses of this Subnet explicitly, by naming it in an IP object or a NetworkAttachment.
  */
 export interface SubnetAllowedNamespacesProps {
   /**
-   * Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
+   * Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from?: 'Served' | 'Selector' | 'All' | 'None';
   /**
-   * The namespaces of from: Selector.
+   * Selects the permitted namespaces, if allowedNamespaces.from is Selector.
    */
   readonly selector?: LabelSelector;
 }
 
 /**
- * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
+ * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
  */
 export interface SubnetVirtualIPsProps {
   /**
@@ -171,13 +171,13 @@ export interface SubnetVirtualIPsProps {
  */
 export interface SubnetLimitsProps {
   /**
-   * How many IPs one namespace may have here. The default is no limit.
+   * How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
    */
   readonly addressesPerNamespace?: number;
 }
 
 /**
- * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+ * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
  */
 export interface SubnetQoSProps {
   /**
@@ -189,7 +189,7 @@ export interface SubnetQoSProps {
    */
   readonly egress?: SubnetRateLimitProps;
   /**
-   * Whether QoSPolicies may set the DSCP field of packets of pods here. Default: "Allowed".
+   * Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods. Default: "Allowed".
    */
   readonly marking?: 'Allowed' | 'Denied';
 }
@@ -203,7 +203,7 @@ export interface SubnetRateLimitProps {
    */
   readonly rate: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -213,11 +213,11 @@ export interface SubnetRateLimitProps {
  */
 export interface SubnetEgressProps {
   /**
-   * Distributed: each pod leaves by its own node; Centralized: through gateways; None: nothing leaves; Auto: Distributed where the Vpc has a nodeAttachment, else None. Default: "Auto".
+   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise. Default: "Auto".
    */
   readonly mode?: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
-   * The Gateways of mode Centralized: those that are Ready with the smallest priority share the flows.
+   * The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
    */
   readonly gateways?: readonly (Gateway | string)[];
   /**
@@ -253,11 +253,11 @@ export interface SubnetIsolationProps {
  */
 export interface SubnetPeerProps {
   /**
-   * All addresses of this Subnet of the same Vpc.
+   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
    */
   readonly subnet?: Subnet | string;
   /**
-   * All addresses of this range.
+   * Allows connections from all addresses of this range.
    */
   readonly cidr?: string;
   /**
@@ -267,11 +267,11 @@ export interface SubnetPeerProps {
 }
 
 /**
- * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+ * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
  */
 export interface SubnetDhcpProps {
   /**
-   * Whether requests are answered. Default: "Disabled".
+   * Whether the Subnet answers DHCP requests. Default: "Disabled".
    */
   readonly mode?: 'Enabled' | 'Disabled';
   /**
@@ -279,7 +279,7 @@ export interface SubnetDhcpProps {
    */
   readonly leaseSeconds?: number;
   /**
-   * The DNS servers in the answer, the preferred first.
+   * The DNS servers that DHCP announces, in order of preference.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -287,13 +287,13 @@ export interface SubnetDhcpProps {
    */
   readonly searchDomains?: readonly string[];
   /**
-   * The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+   * The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
    */
   readonly ntpServers?: readonly string[];
 }
 
 /**
- * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+ * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
  */
 export interface SubnetEVPNProps {
   /**
@@ -303,11 +303,11 @@ export interface SubnetEVPNProps {
 }
 
 /**
- * IPv6 router advertisements; addresses always come from an IP, never from SLAAC.
+ * The IPv6 router advertisements that the Subnet sends. Subnetes always assigns the addresses itself, so pods and virtual machines can't use SLAAC.
  */
 export interface SubnetRouterAdvertisementsProps {
   /**
-   * Stateful and Stateless: addresses and options come by DHCPv6, never by SLAAC; Disabled: no advertisements. Default: "Disabled".
+   * With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements. Default: "Disabled".
    */
   readonly mode?: 'Disabled' | 'Stateful' | 'Stateless';
   /**

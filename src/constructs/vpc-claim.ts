@@ -10,27 +10,27 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcClaimSpecProps {
   /**
-   * The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
    */
   readonly subnets?: readonly VpcClaimSubnetProps[];
   /**
-   * Routes to pods or machines that forward, such as a VPN.
+   * Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
    */
   readonly routes?: readonly VpcClaimRouteProps[];
   /**
-   * The VpcClaims to peer with. A peering works while both claims name each other.
+   * The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
    */
   readonly peers?: readonly VpcClaimPeerProps[];
   /**
-   * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
+   * The ranges and addresses that the controller has allocated to this VpcClaim. They are in the spec so that backups include them. If you write values here yourself, the controller treats them as a request for these ranges and addresses.
    */
   readonly allocated?: VpcClaimAllocatedProps;
   /**
-   * Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+   * The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
    */
   readonly exposedServices?: readonly string[];
   /**
-   * Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+   * The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -40,15 +40,15 @@ export interface VpcClaimSpecProps {
  */
 export interface VpcClaimSubnetProps {
   /**
-   * The Subnet gets the name NAMESPACE--CLAIM--NAME.
+   * A short name for the Subnet. The Subnet object is named NAMESPACE--CLAIM--NAME, from the VpcClaim's namespace, the VpcClaim's name and this name.
    */
   readonly name: string;
   /**
-   * The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
+   * Selects the pods whose eth0 gets an address of this Subnet. If omitted, a pod uses the Subnet only if an IP object or a NetworkAttachment names the Subnet.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
+   * If several Subnets select a pod, the pod gets the Subnet with the smallest priority. The default is 500.
    */
   readonly priority?: number;
   /**
@@ -60,11 +60,11 @@ export interface VpcClaimSubnetProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
-   * The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
+   * The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
    */
   readonly allowFrom?: readonly string[];
 }
@@ -78,11 +78,11 @@ export interface VpcClaimRouteProps {
    */
   readonly name: string;
   /**
-   * The network behind the next hops.
+   * The destination range of the route.
    */
   readonly destination: string;
   /**
-   * The routers that the packets go to.
+   * The addresses of the pods or virtual machines that forward the route's packets.
    */
   readonly nextHops: readonly string[];
 }
@@ -92,33 +92,33 @@ export interface VpcClaimRouteProps {
  */
 export interface VpcClaimPeerProps {
   /**
-   * Its namespace.
+   * The namespace of the other VpcClaim.
    */
   readonly namespace: string;
   /**
-   * Its name.
+   * The name of the other VpcClaim.
    */
   readonly name: string;
   /**
-   * The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+   * The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
    */
   readonly uid?: string;
 }
 
 /**
- * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
+ * The ranges and addresses that the controller has allocated to this VpcClaim. They are in the spec so that backups include them. If you write values here yourself, the controller treats them as a request for these ranges and addresses.
  */
 export interface VpcClaimAllocatedProps {
   /**
-   * The ranges of each Subnet.
+   * The address ranges that are allocated to each Subnet of the VpcClaim.
    */
   readonly subnets?: readonly VpcClaimRangesProps[];
   /**
-   * The Gateway's addresses; a new Gateway gets them if they are free.
+   * The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
    */
   readonly addresses?: readonly string[];
   /**
-   * The identities to which consent was given.
+   * The VpcClaims with which this VpcClaim has agreed to peer, each with its uid.
    */
   readonly peers?: readonly VpcClaimPeerProps[];
 }
@@ -128,15 +128,15 @@ export interface VpcClaimAllocatedProps {
  */
 export interface VpcClaimRangesProps {
   /**
-   * The name of the entry in subnets.
+   * The Subnet's short name, as in spec.subnets.
    */
   readonly name: string;
   /**
-   * One range of each family.
+   * The Subnet's ranges, at most one for IPv4 and one for IPv6.
    */
   readonly cidrs: readonly string[];
   /**
-   * The router's address in each range. The default is the first one.
+   * The address of the pods' default gateway in each range. The default is the first address of the range.
    */
   readonly gateways?: readonly string[];
 }

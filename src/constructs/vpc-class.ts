@@ -12,7 +12,7 @@ import type { Vpc } from './vpc.ts';
  */
 export interface VpcClassSpecProps {
   /**
-   * The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
+   * The address space from which teams' Subnets get their ranges automatically. If the list has both IPv4 and IPv6 entries, each Subnet gets one range of each family.
    */
   readonly ranges: readonly VpcClassRangeProps[];
   /**
@@ -24,31 +24,31 @@ export interface VpcClassSpecProps {
    */
   readonly limits: VpcClassLimitsProps;
   /**
-   * Fields that are copied into each Vpc.
+   * Settings for the Vpc that the controller creates for each VpcClaim.
    */
   readonly vpc?: VpcClassVpcProps;
   /**
-   * Fields that are copied into each Subnet.
+   * Settings for every Subnet that the controller creates for a VpcClaim.
    */
   readonly subnet?: VpcClassSubnetProps;
   /**
-   * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
+   * Settings for the NAT gateway that the controller creates for each VpcClaim. If omitted, VpcClaims get no Gateway.
    */
   readonly gateway?: VpcClassGatewayProps;
   /**
-   * A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
+   * An existing Vpc in which the controller creates the Subnets of all VpcClaims of this class. The Subnets of different VpcClaims are still isolated from each other. If omitted, each VpcClaim gets its own Vpc.
    */
   readonly sharedVpc?: Vpc | string;
   /**
-   * Who else may open connections into the Subnets in a shared Vpc.
+   * With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself.
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
   /**
-   * With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
+   * Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
-   * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+   * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
    */
   readonly grants?: VpcClassGrantsProps;
 }
@@ -58,11 +58,11 @@ export interface VpcClassSpecProps {
  */
 export interface VpcClassRangeProps {
   /**
-   * The network that is divided.
+   * The network from which the ranges of Subnets are allocated.
    */
   readonly cidr: string;
   /**
-   * The size of an automatic range.
+   * The prefix length of each range that is allocated to a Subnet.
    */
   readonly prefixLength: number;
 }
@@ -72,15 +72,15 @@ export interface VpcClassRangeProps {
  */
 export interface VpcClassLimitsProps {
   /**
-   * VpcClaims.
+   * The maximum number of VpcClaims in a namespace.
    */
   readonly claims: number;
   /**
-   * Subnets of all its claims.
+   * The maximum number of Subnets, over all VpcClaims of a namespace.
    */
   readonly subnets: number;
   /**
-   * The sum of the sizes of their IPv4 ranges.
+   * The maximum total size of the IPv4 ranges of a namespace's Subnets, as a number of addresses.
    */
   readonly ipv4Addresses: number;
   /**
@@ -90,37 +90,37 @@ export interface VpcClassLimitsProps {
 }
 
 /**
- * Fields that are copied into each Vpc.
+ * Settings for the Vpc that the controller creates for each VpcClaim.
  */
 export interface VpcClassVpcProps {
   /**
-   * The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
+   * The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
    */
   readonly connectionsPerNode?: number;
 }
 
 /**
- * Fields that are copied into each Subnet.
+ * Settings for every Subnet that the controller creates for a VpcClaim.
  */
 export interface VpcClassSubnetProps {
   /**
-   * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets. Default: {"marking":"Allowed"}.
+   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos?: SubnetQoSProps;
   /**
-   * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask. Default: {"mode":"Disabled","leaseSeconds":3600}.
+   * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client. Default: {"mode":"Disabled","leaseSeconds":3600}.
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
-   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
@@ -134,7 +134,7 @@ export interface VpcClassSubnetProps {
 }
 
 /**
- * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+ * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
  */
 export interface SubnetQoSProps {
   /**
@@ -146,7 +146,7 @@ export interface SubnetQoSProps {
    */
   readonly egress?: SubnetRateLimitProps;
   /**
-   * Whether QoSPolicies may set the DSCP field of packets of pods here. Default: "Allowed".
+   * Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods. Default: "Allowed".
    */
   readonly marking?: 'Allowed' | 'Denied';
 }
@@ -160,17 +160,17 @@ export interface SubnetRateLimitProps {
    */
   readonly rate: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
 
 /**
- * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+ * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
  */
 export interface SubnetDhcpProps {
   /**
-   * Whether requests are answered. Default: "Disabled".
+   * Whether the Subnet answers DHCP requests. Default: "Disabled".
    */
   readonly mode?: 'Enabled' | 'Disabled';
   /**
@@ -178,7 +178,7 @@ export interface SubnetDhcpProps {
    */
   readonly leaseSeconds?: number;
   /**
-   * The DNS servers in the answer, the preferred first.
+   * The DNS servers that DHCP announces, in order of preference.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -186,7 +186,7 @@ export interface SubnetDhcpProps {
    */
   readonly searchDomains?: readonly string[];
   /**
-   * The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+   * The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
    */
   readonly ntpServers?: readonly string[];
 }
@@ -196,31 +196,31 @@ export interface SubnetDhcpProps {
  */
 export interface SubnetLimitsProps {
   /**
-   * How many IPs one namespace may have here. The default is no limit.
+   * How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
    */
   readonly addressesPerNamespace?: number;
 }
 
 /**
- * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
+ * Settings for the NAT gateway that the controller creates for each VpcClaim. If omitted, VpcClaims get no Gateway.
  */
 export interface VpcClassGatewayProps {
   /**
-   * The outside of each Gateway.
+   * How each VpcClaim's Gateway connects to the outside.
    */
   readonly external: VpcClassExternalProps;
   /**
-   * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
   /**
-   * Rates for the traffic with the outside. The default is no limit.
+   * Rate limits for traffic to and from external networks. The default is no limit.
    */
   readonly qos?: OutsideQoSProps;
 }
 
 /**
- * The outside of each Gateway.
+ * How each VpcClaim's Gateway connects to the outside.
  */
 export interface VpcClassExternalProps {
   /**
@@ -228,57 +228,57 @@ export interface VpcClassExternalProps {
    */
   readonly subnet?: Subnet | string;
   /**
-   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
    */
   readonly nodeAddress?: boolean;
 }
 
 /**
- * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+ * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
  */
 export interface GatewayPlacementProps {
   /**
-   * Selects nodes by their labels. The default is all.
+   * Selects the candidate nodes by their labels. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The number of nodes that can carry the traffic, the active one included. Default: 2.
+   * The number of nodes that run the Gateway. One of them is active, and the others are standbys. Default: 2.
    */
   readonly replicas?: number;
   /**
-   * The preferred nodes, the most preferred first.
+   * The nodes to use if possible, in order of preference.
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always.
+   * With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
 
 /**
- * Rates for the traffic with the outside. The default is no limit.
+ * Rate limits for traffic to and from external networks. The default is no limit.
  */
 export interface OutsideQoSProps {
   /**
-   * The limit for what comes from outside.
+   * The rate limit for incoming traffic from external networks.
    */
   readonly ingress?: OutsideRateLimitProps;
   /**
-   * The limit for what leaves.
+   * The rate limit for outgoing traffic to external networks.
    */
   readonly egress?: OutsideRateLimitProps;
 }
 
 /**
- * The limit for what comes from outside.
+ * The rate limit for incoming traffic from external networks.
  */
 export interface OutsideRateLimitProps {
   /**
-   * Bits per second.
+   * The maximum rate, in bits per second.
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once. The default is half a second of the rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -288,11 +288,11 @@ export interface OutsideRateLimitProps {
  */
 export interface SubnetPeerProps {
   /**
-   * All addresses of this Subnet of the same Vpc.
+   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
    */
   readonly subnet?: Subnet | string;
   /**
-   * All addresses of this range.
+   * Allows connections from all addresses of this range.
    */
   readonly cidr?: string;
   /**
@@ -302,11 +302,11 @@ export interface SubnetPeerProps {
 }
 
 /**
- * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+ * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
  */
 export interface VpcClassGrantsProps {
   /**
-   * Lets the Subnets of a claim use egress: Nodes.
+   * Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet.
    */
   readonly nodeEgress?: boolean;
   /**
@@ -314,13 +314,13 @@ export interface VpcClassGrantsProps {
    */
   readonly exposedServices?: boolean;
   /**
-   * Lets a claim share Services of its namespace with these clients.
+   * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
    */
   readonly sharedServices?: VpcClassSharedServicesProps;
 }
 
 /**
- * Lets a claim share Services of its namespace with these clients.
+ * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
  */
 export interface VpcClassSharedServicesProps {
   /**
@@ -337,7 +337,7 @@ export interface VpcClassProps {
   readonly spec: VpcClassSpecProps;
 }
 
-/** The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class. */
+/** A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass. */
 export class VpcClass extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'VpcClass';

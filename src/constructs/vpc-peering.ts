@@ -24,11 +24,11 @@ export interface VpcPeeringSpecProps {
    */
   readonly cluster?: RemoteCluster | string;
   /**
-   * The ranges of vpc that peer can reach, by default all Subnets of vpc.
+   * The ranges of the first Vpc (spec.vpc) that the second Vpc can reach. The default is all Subnets of the first Vpc.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
+   * The ranges of the second Vpc (spec.peer) that the first Vpc can reach. The default is all Subnets of the second Vpc. The field is required if the second Vpc is in another cluster.
    */
   readonly peerCidrs?: readonly string[];
 }
@@ -41,7 +41,7 @@ export interface VpcPeeringProps {
   readonly spec: VpcPeeringSpecProps;
 }
 
-/** Connects two Vpcs, of one cluster or of two: their pods reach each other. */
+/** Connects two Vpcs, so that their pods can reach each other. The Vpcs can be in the same cluster or in two clusters. */
 export class VpcPeering extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'VpcPeering';

@@ -10,15 +10,15 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcSpecProps {
   /**
-   * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
+   * Connects every node to this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and nodes have no route into it.
    */
   readonly nodeAttachment?: VpcNodeAttachmentProps;
   /**
-   * Routes of the Vpc's router, by destination or by source; several next hops share the flows.
+   * Static routes of the Vpc's router, which match packets by their destination or source address. If a route has several next hops, connections are spread over them (ECMP).
    */
   readonly staticRoutes?: readonly VpcStaticRouteProps[];
   /**
-   * Policies that the router applies before its routes; the smallest priority that matches wins.
+   * Rules for policy-based routing, which take precedence over the Vpc's routes. If several rules match a packet, the rule with the smallest priority applies.
    */
   readonly policyRoutes?: readonly VpcPolicyRouteProps[];
   /**
@@ -26,7 +26,7 @@ export interface VpcSpecProps {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
+   * Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
@@ -34,25 +34,25 @@ export interface VpcSpecProps {
    */
   readonly multicast?: 'Flooded' | 'Joined';
   /**
-   * Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+   * Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+   * Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedServiceProps[];
   /**
-   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
    */
   readonly connectionsPerNode?: number;
 }
 
 /**
- * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
+ * Connects every node to this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and nodes have no route into it.
  */
 export interface VpcNodeAttachmentProps {
   /**
@@ -78,15 +78,15 @@ export interface VpcStaticRouteProps {
    */
   readonly destination?: string;
   /**
-   * Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
+   * Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
    */
   readonly source?: string;
   /**
-   * The routers that the packets go to.
+   * The addresses of the routers to which matching packets are sent.
    */
   readonly nextHops?: readonly string[];
   /**
-   * Drops the packets.
+   * Drops the packets that match this route.
    */
   readonly blackhole?: boolean;
   /**
@@ -124,7 +124,7 @@ export interface VpcPolicyRouteProps {
    */
   readonly action: 'Allow' | 'Drop' | 'Reroute';
   /**
-   * The routers that Reroute sends the packet to.
+   * The routers to which matching packets are sent, if the action is Reroute.
    */
   readonly nextHops?: readonly string[];
 }

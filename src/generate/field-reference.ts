@@ -52,9 +52,9 @@ function reasonsPage(): readonly string[] {
   const entries: readonly ReasonEntry[] = reasonEntries;
   return [
     '# Conditions and reasons',
-    'Objects report their state in the conditions Accepted, ResolvedRefs, Programmed and Ready. The status True is good. If one of the first three conditions is not True, Ready repeats the reason and the message of the first such condition.',
+    'Objects report their state in the conditions Accepted, ResolvedRefs, Programmed and Ready. All four are True when the object works. If one of the first three conditions is not True, Ready repeats the reason and the message of the first such condition.',
     'An object that is not Ready has one more condition. Reconciling means that the problem ends by itself. Stalled means that a person must act.',
-    `Most problems count as Reconciling for their first ${STALL_GRACE_SECONDS} seconds, because a tool may still be applying the object that ends them.`,
+    `Most problems count as Reconciling for their first ${STALL_GRACE_SECONDS} seconds, because your deployment tool may be about to apply an object that solves the problem.`,
     ...conditionTypes.flatMap((type) => {
       const rows = entries
         .filter((entry) => entry.type === type)

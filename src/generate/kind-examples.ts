@@ -32,7 +32,7 @@ spec:
   namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: red}}`,
   },
   IP: {
-    text: 'This IP gives the pod `mail-0` the address 10.1.0.10, also after the pod is created again.',
+    text: 'This IP gives the pod `mail-0` the address 10.1.0.10, even after the pod is recreated.',
     guide: ['Fixed addresses', 'guides/fixed-addresses.md'],
     manifest: `
 metadata: {name: mail-0, namespace: red}
@@ -42,7 +42,7 @@ spec:
   target: {kind: Pod, name: mail-0}`,
   },
   Gateway: {
-    text: 'This Gateway connects the Vpc `red` to the External Subnet `campus-100`. It applies SNAT to the address 192.0.2.110.',
+    text: 'This Gateway connects the Vpc `red` to the External Subnet `campus-100`. Outgoing packets get the source address 192.0.2.110.',
     guide: ['NAT gateways', 'guides/gateways.md'],
     manifest: `
 metadata: {name: edge}

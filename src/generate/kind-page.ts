@@ -72,7 +72,9 @@ function statusSection({ kind, status, settings }: KindSchema): readonly string[
     .map(({ reason, type }) => `[${reason}](reasons.md#${type.toLowerCase()})`);
   const conditions = [
     '`status.conditions` says whether the object works. [Conditions and reasons](reasons.md) explains each reason and its fix.',
-    ...(reasons.length > 0 ? [`Besides the reasons of all kinds, this kind has: ${reasons.join(', ')}.`] : []),
+    ...(reasons.length > 0
+      ? [`In addition to the reasons that any object can report, this kind can report: ${reasons.join(', ')}.`]
+      : []),
   ];
   const rows = fields.map((field) => fieldRow(field, false));
   return [

@@ -21,11 +21,14 @@ export interface ClaimName {
   readonly namespace: string;
   /** The name of the claim. */
   readonly name: string;
-  /** The claim's `metadata.uid`. Set it to agree again after the other team has recreated its claim. */
+  /** The claim's `metadata.uid`. A peering ends if the other team recreates its VpcClaim. Set the new uid to resume the peering. */
   readonly uid?: string;
 }
 
-/** A network with tiers that consists only of objects in the team's namespace. The network admin must have given that namespace a VpcClass. */
+/**
+ * A network that a team can deploy without cluster-wide permissions, because all its objects are in the team's namespace. The
+ * network admin must have given that namespace a VpcClass.
+ */
 export class ClaimedNetwork extends NetworkBase {
   /** The network's VpcClaim. */
   readonly claim: VpcClaim;
@@ -33,7 +36,7 @@ export class ClaimedNetwork extends NetworkBase {
   readonly #peers = new Map<string, ClaimName>();
   readonly #shared = new Set<string>();
 
-  /** Creates the VpcClaim, and enables the checks of the App. */
+  /** Creates the VpcClaim, and calls `enableChecks`, so that synthesis checks the whole App. */
   constructor(scope: Construct, id: string, props: ClaimedNetworkProps = {}) {
     super(scope, id, props, ['gateway']);
     const { gateway } = props;
@@ -56,7 +59,7 @@ export class ClaimedNetwork extends NetworkBase {
     return this.node.children.filter((child) => child instanceof ClaimedTier);
   }
 
-  /** Adds a tier, which accepts no connection at first. */
+  /** Adds a tier, a group of pods with its own Subnet. The tier accepts no connection until you allow one. */
   addTier(name: string, options: ClaimedTierOptions): ClaimedTier {
     const tier = new ClaimedTier(this, name, options, this.#external);
     // The claim follows the SecurityGroup in the output, so that no pod starts before its tier is closed.
@@ -64,14 +67,21 @@ export class ClaimedNetwork extends NetworkBase {
     return tier;
   }
 
-  /** Lets the namespaces that the VpcClass selects in the default Vpc use a Service. The tier of its pods must still allow `Peer.namespace`. */
+  /**
+   * Opens a Service of this network to pods of the default Vpc, in the namespaces that the VpcClass selects. You must also admit
+   * these clients to the tier of the Service's pods, by passing `Peer.namespace(name)` to `allowFrom`.
+   */
   shareService(service: string | IConstruct): void;
   shareService(service: string | IConstruct, ...extra: readonly unknown[]): void {
     checkNoMore('shareService', extra, 'Pass one Service. The VpcClass chooses the clients.');
     this.#shared.add(this._serviceName(service));
   }
 
-  /** Agrees to a peering. A ClaimedNetwork of this App agrees too, and another team must name this claim in its own. The tiers stay closed. */
+  /**
+   * Connects this network to another one, which must agree. If you pass a ClaimedNetwork of this App, both sides are configured.
+   * If you name another team's VpcClaim, that team must list your VpcClaim as a peer too. A tier accepts connections from the
+   * other network only after you call `allowFrom`.
+   */
   peerWith(other: ClaimedNetwork | ClaimName): void;
   peerWith(other: ClaimedNetwork | ClaimName, ...extra: readonly unknown[]): void {
     checkNoMore('peerWith', extra, 'Call it once for each network.');

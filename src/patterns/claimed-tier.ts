@@ -14,7 +14,10 @@ export interface ClaimedTierOptions extends TierBaseOptions {
    * node. With `'inherit'`, which is for a VpcClass with `sharedVpc`, they leave as the other pods of that Vpc do. Default: false.
    */
   readonly egress?: boolean | 'nodes' | 'inherit';
-  /** A range inside `ownRanges` of the VpcClass, or one of each family. Default: the cluster chooses a range, and keeps it for the tier's name. */
+  /**
+   * A range inside `ownRanges` of the VpcClass, or one of each family. Default: the controller allocates a range, which stays the
+   * same unless you rename the tier.
+   */
   readonly cidr?: string | readonly string[];
   /** The size of the IPv4 range that the cluster chooses. Default: the size in the VpcClass. */
   readonly prefixLength?: number;

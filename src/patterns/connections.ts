@@ -10,7 +10,7 @@ import type { NamespacePolicy } from './namespace-policy.ts';
 import { Peer, type PeerSpec } from './peer.ts';
 import { Port } from './port.ts';
 
-/** A tier, or a construct of your own that passes on the `connections` of a tier. */
+/** A tier, or a construct of your own that exposes a tier's `connections` as its own property. */
 export interface Connectable {
   /** The connections that the tier accepts. */
   readonly connections: Connections;

@@ -14,7 +14,10 @@ export class ExternalNetwork {
     this.#isExisting = isExisting;
   }
 
-  /** An External Subnet that the cluster already has. The checks assume that it exists, and that it permits what the App asks for. */
+  /**
+   * An External Subnet that the cluster already has. Synthesis does not verify that the Subnet exists, or that it permits the
+   * addresses that the App requests.
+   */
   static fromName(name: string): ExternalNetwork {
     if (typeof name !== 'string' || !/^[-a-z0-9]+$/.test(name))
       throw new Error(`ExternalNetwork.fromName takes the name of a Subnet, such as 'campus', but got ${shown(name)}.`);

@@ -9,7 +9,10 @@ import { at, refuse, shown } from './mistakes.ts';
 export interface GatewayOptions {
   /** The network to which the Gateway connects. */
   readonly external: ExternalNetwork;
-  /** The Gateway's addresses. Tiers leave with the first address of each family. Default: the cluster allocates one of each family. */
+  /**
+   * The Gateway's addresses. Outgoing traffic gets the first IPv4 or IPv6 address as its source. Default: the cluster allocates
+   * one of each family.
+   */
   readonly addresses?: readonly string[];
   /** The nodes that may carry the traffic. Default: any two nodes. */
   readonly placement?: GatewayPlacementProps;

@@ -52,8 +52,9 @@ export abstract class NetworkBase extends Construct {
   }
 
   /**
-   * Lets a Service of type NodePort or LoadBalancer answer on the nodes. Pass its name or its construct. The tier of its pods must still
-   * allow the clients, which are `Peer.nodes()` unless the Service has `externalTrafficPolicy: Local`.
+   * Lets a Service of type NodePort or LoadBalancer answer on the nodes. Pass its name or its construct. You must also admit the
+   * clients to the tier of the Service's pods with `allowFrom`. Use `Peer.nodes()`, because nodes apply SNAT. With
+   * `externalTrafficPolicy: Local`, allow the clients' own ranges too.
    */
   exposeService(service: string | IConstruct): void;
   exposeService(service: string | IConstruct, ...extra: readonly unknown[]): void {

@@ -20,13 +20,22 @@ import { Tier, type TierContext, type TierOptions } from './tier.ts';
 
 /** The options of a {@link Network}. */
 export interface NetworkProps extends NetworkBaseProps {
-  /** The range that the tiers share, such as `'10.20.0.0/16'`, or one range of each family. A change moves the tiers that have no `cidr`. */
+  /**
+   * The range that the tiers share, such as `'10.20.0.0/16'`, or one range of each family. Changing this option changes the range
+   * of every tier that has no `cidr` of its own.
+   */
   readonly cidr: string | readonly string[];
-  /** The size of a tier's IPv4 range. An IPv6 range is a /64. A change moves the tiers that have no `cidr`. Default: 24. */
+  /**
+   * The size of a tier's IPv4 range. An IPv6 range is a /64. Changing this option changes the range of every tier that has no
+   * `cidr` of its own. Default: 24.
+   */
   readonly tierPrefixLength?: number;
   /** Creates a Gateway, for tiers with `egress: true` and for floating addresses. Default: no Gateway. */
   readonly gateway?: ExternalNetwork | GatewayOptions;
-  /** Whether the network creates a Namespace that is given by name. If not, give it the label `subnetes.io/default-subnet: never` yourself. Default: true. */
+  /**
+   * Whether to create the Namespace, if the option `namespace` is a name. With `false`, give the existing Namespace the label
+   * `subnetes.io/default-subnet: never` yourself. Default: true.
+   */
   readonly createNamespace?: boolean;
   /** The cluster's DNS Service, which every pod may use. Default: `kube-dns` in `kube-system`. */
   readonly dnsService?: ServiceName;
@@ -52,7 +61,7 @@ export class Network extends NetworkBase {
   readonly gateway: Gateway | undefined;
   /** The Namespace that the network created or was given. It is undefined with `createNamespace: false`. */
   readonly namespace: ApiObject | undefined;
-  /** The ranges that the tiers share. */
+  /** The network's address ranges, from which each tier gets a part. */
   readonly cidrs: readonly string[];
   readonly #context: TierContext;
   /** The peerings, by the name of the other Vpc. */
@@ -60,7 +69,7 @@ export class Network extends NetworkBase {
   /** The client namespaces of each shared Service. */
   readonly #shared = new Map<string, Set<string>>();
 
-  /** Creates the Namespace, the Vpc and the Gateway, and enables the checks of the App. */
+  /** Creates the Namespace, the Vpc and the Gateway, and calls `enableChecks`, so that synthesis checks the whole App. */
   constructor(scope: Construct, id: string, props: NetworkProps) {
     super(scope, id, props, [
       'cidr',
@@ -89,12 +98,18 @@ export class Network extends NetworkBase {
     return this.node.children.filter((child) => child instanceof Tier);
   }
 
-  /** Adds a tier, which accepts no connection at first. Its range depends on its own name and options, and never on other tiers. */
+  /**
+   * Adds a tier, a group of pods with its own Subnet. The tier accepts no connection until you allow one. Its range depends on
+   * its own name and options, and never on other tiers.
+   */
   addTier(name: string, options: TierOptions): Tier {
     return new Tier(this, name, options, this.#context);
   }
 
-  /** Creates routes in both directions to another Network, a Vpc construct, or an existing Vpc by its name. The tiers stay closed. */
+  /**
+   * Creates routes in both directions to another Network, a Vpc construct, or an existing Vpc by its name. A tier accepts
+   * connections from the other network only after you call `allowFrom`.
+   */
   peerWith(other: Network | Vpc | string): VpcPeering;
   peerWith(other: Network | Vpc | string, ...extra: readonly unknown[]): VpcPeering {
     checkNoMore('peerWith', extra, 'Call it once for each network.');
@@ -118,7 +133,10 @@ export class Network extends NetworkBase {
     return peering;
   }
 
-  /** Lets pods of the default Vpc, such as an ingress controller, use a Service. The tier of its pods must still allow `Peer.namespace`. */
+  /**
+   * Lets pods of the default Vpc, such as an ingress controller, use a Service. You must also admit these clients to the tier of
+   * the Service's pods, by passing `Peer.namespace(name)` to `allowFrom`.
+   */
   shareService(service: string | IConstruct, options: ShareOptions): void {
     checkOptions(at(this, 'shareService'), options, ['namespaces']);
     const namespaces = listOf(options.namespaces).map((name) => checkedName(this, 'A namespace', name));

@@ -19,7 +19,10 @@ export class Peer {
     this._namespace = namespace;
   }
 
-  /** Every source that has a route to the tier, which includes all other tiers. It does not create a route from outside. */
+  /**
+   * Every source that has a route to the tier, which includes all other tiers. Allowing this peer does not by itself make the
+   * tier reachable from outside the network.
+   */
   static any(): Peer;
   static any(...extra: readonly unknown[]): Peer {
     checkNoMore('Peer.any', extra, 'For a range, use Peer.cidr.');
@@ -42,12 +45,12 @@ export class Peer {
     return new Peer([{ namespace, group: name }]);
   }
 
-  /** The nodes, and all clients that they forward with SNAT to an exposed Service. It includes no tier. */
+  /** The nodes, and all clients that they forward with SNAT to an exposed Service. This peer does not match the pods of any tier. */
   static nodes(): Peer {
     return new Peer(Object.values(internalRanges.serviceLink).map((cidr) => ({ cidr })));
   }
 
-  /** All pods of a namespace, such as the clients of a shared Service. The tier gets a NetworkPolicy for this peer, so ICMP is not possible. */
+  /** All pods of a namespace, such as the clients of a shared Service. Rules for this peer become a NetworkPolicy, so they can't allow ICMP. */
   static namespace(name: string): Peer;
   static namespace(name: string, ...extra: readonly unknown[]): Peer {
     checkNoMore('Peer.namespace', extra, 'Call allowFrom once for each namespace.');

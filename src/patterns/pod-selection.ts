@@ -13,7 +13,10 @@ import { at, refuse, shown } from './mistakes.ts';
 /** Labels such as `{ app: 'web' }`, a label selector, or a workload: one of cdk8s-plus, or a plain construct such as a `KubeDeployment`. */
 export type PodSource = Readonly<Record<string, string>> | LabelSelector | IConstruct;
 
-/** The pods of a tier. The selectors in a list must differ in only one label. `'others'` means the pods that no other tier selects. */
+/**
+ * The pods of a tier. If you pass a list, its selectors may differ only in the value of one label. `'others'` means the pods
+ * that no other tier selects.
+ */
 export type PodSelection = PodSource | readonly PodSource[] | 'others';
 
 /** The parts of cdk8s-plus's `IPodSelector` that are read here. That package has a different name for each Kubernetes version. */

@@ -95,14 +95,14 @@ export abstract class TierBase extends Construct implements Connectable {
     settingsOf(this).tiers.set(this.securityGroup, this.#ips);
   }
 
-  /** The NetworkPolicy of the connections from `Peer.namespace`. It is undefined if the tier has none. */
+  /** The NetworkPolicy that is created when you allow connections from `Peer.namespace`. It is undefined if the tier has no such rule. */
   get networkPolicy(): ApiObject | undefined {
     return this.#policy.object;
   }
 
   /**
-   * Gives a pod or virtual machine an address that it keeps. The address is a host number within the tier's ranges, such as `10`, or a
-   * complete address, or one of each family. Without an address, the cluster chooses one.
+   * Gives a pod or virtual machine an address that it keeps. Pass a complete address, an IPv4 and an IPv6 address, or a position
+   * in the tier's range, such as `10` for 10.20.2.10. Without an address, the cluster chooses one.
    */
   addFixedAddress(target: AddressTarget, address?: number | string | readonly string[]): IP;
   addFixedAddress(
@@ -124,8 +124,9 @@ export abstract class TierBase extends Construct implements Connectable {
   }
 
   /**
-   * Gives a pod or virtual machine an address of the external network. The target also leaves with that address, even from a tier
-   * without egress. Clients still need `connections.allowFrom`. Without an address, the cluster chooses one.
+   * Gives a pod or virtual machine an address of the external network. The target can then open outgoing connections from that
+   * address, even if its tier lacks the option `egress`. You must still admit incoming clients with `connections.allowFrom`.
+   * Without an address, the cluster chooses one.
    */
   addFloatingAddress(target: AddressTarget, address?: string | readonly string[]): IP;
   addFloatingAddress(target: AddressTarget, address?: string | readonly string[], ...extra: readonly unknown[]): IP {
@@ -139,7 +140,7 @@ export abstract class TierBase extends Construct implements Connectable {
     return this.#addIp('floating', target, listOf(address), { subnet: this._external, floating: true });
   }
 
-  /** Limits the rate of each pod of the tier. Call it once, with both directions. */
+  /** Limits the rate of each pod of the tier. You can call it only once for a tier, so pass the ingress and egress limits together. */
   limit(limits: RateLimits): QoSPolicy {
     checkOptions(at(this, 'limit'), limits, ['ingress', 'egress']);
     if (this.node.tryFindChild('QoSPolicy'))

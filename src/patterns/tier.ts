@@ -20,11 +20,20 @@ import { TierBase, type TierBaseOptions } from './tier-base.ts';
 export interface TierOptions extends TierBaseOptions {
   /** Whether the pods may connect to hosts outside. With `true` they leave through the network's Gateway, and with `'nodes'` through their own node. Default: false. */
   readonly egress?: boolean | 'nodes';
-  /** Which block of the network's range the tier gets: `2` is `10.20.2.0/24` in `10.20.0.0/16`. Default: a hash of the tier's name chooses. */
+  /**
+   * Which block of the network's range the tier gets: `2` is `10.20.2.0/24` in `10.20.0.0/16`. Default: a block that is chosen by
+   * a hash of the tier's name.
+   */
   readonly index?: number;
-  /** The tier's range inside the network's range, or one of each family. Use it for a tier of another size. Default: one block. */
+  /**
+   * The tier's range inside the network's range, or one of each family. Use it if the tier needs a larger or smaller range than
+   * the others. Default: a range of the network's `tierPrefixLength`.
+   */
   readonly cidr?: string | readonly string[];
-  /** The address of the Gateway with which the pods leave, or one of each family. Default: the Gateway's first address. */
+  /**
+   * The source address of the pods' outgoing traffic, chosen from the Gateway's addresses. You can pass an IPv4 and an IPv6
+   * address. Default: the Gateway's first address.
+   */
   readonly egressAddress?: string | readonly string[];
   /** Further fields of the Subnet. The default of `retain` is `StatefulSetsAndVirtualMachines`. */
   readonly subnet?: Pick<

@@ -11,8 +11,9 @@ import type { Simulation } from '../preview/simulation.ts';
 import { whyUnserved } from '../topology/addressing/subnet-selection.ts';
 
 /**
- * One end of a connection. A construct stands for all pods of the tiers, SecurityGroups and workloads in it. A text is
- * `'namespace/name'` of a workload or pod, or the IP address of a host outside the cluster.
+ * One end of a connection. If you pass a construct, the endpoint is all pods of the tiers, SecurityGroups and workloads that
+ * the construct contains. A string is the `'namespace/name'` of a workload or pod, or the IP address of a host outside the
+ * cluster.
  */
 export type Endpoint = IConstruct | string;
 

@@ -14,9 +14,9 @@ import { simulateHealthy } from './healthy-cluster.ts';
 import { whyOtherSource } from './source-addresses.ts';
 import { blocked, verdictOn } from './verdicts.ts';
 
-/** The options of a question about a connection. */
+/** The options of `assertReaches`, `assertBlocked` and `connection`. */
 export interface ConnectionOptions {
-  /** Asks about one address family. Default: every family that both ends have. */
+  /** Checks only IPv4 or only IPv6. Default: every family that both ends have. */
   readonly family?: 'IPv4' | 'IPv6';
 }
 
@@ -26,11 +26,11 @@ export interface EgressOptions {
   readonly to?: string;
 }
 
-/** The answer to a question about a connection. */
+/** The result of simulating a connection. */
 export interface ConnectionResult {
   /** Whether every pod of the client reaches every pod of the server. */
   readonly allowed: boolean;
-  /** A text for people that names the object that decided. Its wording may change. */
+  /** A readable explanation that names the object which allowed or blocked the connection. Its wording may change. */
   readonly reason: string;
 }
 
@@ -38,8 +38,8 @@ export interface ConnectionResult {
 const internet: Readonly<Record<Family, string>> = { ipv4: '11.22.33.44', ipv6: '2a00:11:22::33' };
 
 /**
- * Computes what the controller would make of the App as it is now. Pass the App or any of its constructs. This function enables and runs
- * the checks of the App, and throws their errors.
+ * Simulates the network that the App's current objects would create in a cluster. Pass the App or any of its constructs. This
+ * function also runs the checks of `enableChecks`, and throws if they find an error.
  */
 export function simulate(scope: IConstruct): NetworkSimulation {
   if (!Construct.isConstruct(scope)) throw new Error(`simulate takes a cdk8s App or chart, but got ${shown(scope)}.`);
@@ -53,8 +53,9 @@ export function simulate(scope: IConstruct): NetworkSimulation {
 }
 
 /**
- * The network of an App in a healthy cluster, as {@link simulate} returns it. A failed assertion throws the `AssertionError` of Node.js.
- * A question that only a cluster can answer throws an ordinary `Error`. A port that is given as a number means TCP.
+ * The network of an App in a healthy cluster, as {@link simulate} returns it. A failed assertion throws the `AssertionError` of
+ * Node.js. If the outcome of a connection can't be determined without a real cluster, the methods throw an ordinary `Error`. A
+ * port that is given as a number means TCP.
  */
 export class NetworkSimulation {
   readonly #model: AppModel;
@@ -79,7 +80,10 @@ export class NetworkSimulation {
     if (open) fail(`${endpointText(from)} reaches ${endpointText(to)} on ${portOf(port)}, because ${open.reason}.`);
   }
 
-  /** Asserts that hosts outside see every pod of `from` with this address. It judges routes and SNAT, and `assertReaches` judges policies. */
+  /**
+   * Asserts that hosts outside see every pod of `from` with this address. It checks only routes and SNAT. Use `assertReaches` to
+   * check that policies allow the connection.
+   */
   assertLeavesWith(from: Endpoint, address: string, options: EgressOptions = {}): void {
     checkOptions('assertLeavesWith', options, ['to']);
     const expected = canonical(address);
@@ -94,7 +98,7 @@ export class NetworkSimulation {
     }
   }
 
-  /** Answers the question of `assertReaches` with a value, for the matchers of your own test runner. */
+  /** Makes the same check as `assertReaches`, but returns the result instead of asserting it, for use with the matchers of your own test runner. */
   connection(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions = {}): ConnectionResult {
     const verdicts = this.#verdicts(from, to, port, options);
     return verdicts.find(({ allowed }) => !allowed) ?? verdicts[0]!;

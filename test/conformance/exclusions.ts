@@ -23,7 +23,7 @@ const exclusions: readonly Exclusion[] = [
   {
     pattern:
       /^KubeProxy |^kube-proxy |should check kube-proxy urls|restarting kube-proxy|should recreate its iptables rules/,
-    reason: 'tests kube-proxy itself, which this cluster has not',
+    reason: 'tests kube-proxy itself, which this cluster does not run',
   },
   {
     pattern: /work after restarting apiserver/,
@@ -35,7 +35,7 @@ const exclusions: readonly Exclusion[] = [
   },
   {
     pattern: /^Networking IPerf2/,
-    reason: 'a measurement: it prints a bandwidth, needs iperf 2, and fails for no bandwidth',
+    reason: 'only measures the bandwidth, without a threshold to pass, and needs iperf 2',
   },
 ];
 

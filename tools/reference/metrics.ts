@@ -59,7 +59,7 @@ function tableOf(registry: Registry): string {
 export function metricsPage(): readonly string[] {
   return [
     '# Metrics',
-    'The programs serve `/metrics` on loopback, until you [open it for Prometheus](../install/install.md#monitoring). Each series has the label `program`. ' +
+    'The controller and the agents serve `/metrics` only on loopback, until you [open it for Prometheus](../install/install.md#monitoring). Each series has the label `program`. ' +
       'The usual `process_*` and `nodejs_*` metrics are there too. See also [the alerts](../../operator/monitoring/README.md).',
     '## Both programs',
     tableOf(createMetrics('reference').registry),

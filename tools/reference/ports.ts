@@ -20,12 +20,12 @@ const always: readonly Row[] = [
   [`UDP ${tunnelPorts.Geneve}`, nodes, nodes, `Geneve tunnels; UDP ${tunnelPorts.VXLAN} with VXLAN`],
   [`TCP ${northbound.publicPort}`, databases, `nodes that run a controller, ${databases}`, 'OVN_Northbound'],
   [`TCP ${southbound.publicPort}`, databases, nodes, 'OVN_Southbound'],
-  [`TCP ${northbound.raftPort}, ${southbound.raftPort}`, databases, databases, 'Raft of the bundled databases'],
+  [`TCP ${northbound.raftPort}, ${southbound.raftPort}`, databases, databases, 'Raft replication of the OVN databases'],
   [
     `TCP ${southbound.port}`,
     databases,
     databases,
-    'the members of the bundled OVN_Southbound. Without it, ovn-northd takes longer to follow a new leader',
+    'direct connections to each replica of OVN_Southbound. If the port is closed, ovn-northd takes longer to reconnect after the Raft leader changes',
   ],
 ];
 
@@ -33,18 +33,23 @@ const byFeature: readonly Row[] = [
   [`UDP ${wireGuardPorts.join(', ')}`, nodes, nodes, '[encryption](../guides/encryption.md)'],
   [
     `UDP ${linkPorts.clear} or ${linkPorts.encrypted}`,
-    'border nodes',
+    'border nodes, which carry the traffic between clusters',
     'border nodes of the other cluster',
     '[links between clusters](../guides/clusters.md), unencrypted or encrypted',
   ],
   [
     `UDP ${tunnelPorts.VXLAN}, or \`hybridOverlay.port\``,
-    'our nodes and foreign ones',
+    'nodes with and without Subnetes',
     'each other',
     '[the hybrid overlay](../guides/hybrid-overlay.md)',
   ],
-  [`UDP ${evpnPort}`, 'nodes with a VNI', "the fabric's VTEPs", '[EVPN](../guides/evpn.md)'],
-  [`UDP ${relayUdpPort}`, 'the node of a sink pod', nodes, '[mirrors](../guides/traffic-mirroring.md)'],
+  [`UDP ${evpnPort}`, 'nodes that take part in EVPN', "the fabric's VTEPs", '[EVPN](../guides/evpn.md)'],
+  [
+    `UDP ${relayUdpPort}`,
+    'the node of a pod that receives mirrored packets',
+    nodes,
+    '[mirrors](../guides/traffic-mirroring.md)',
+  ],
   ['TCP 179', 'routers', 'nodes with BGP', '[BGP](../guides/bgp.md)'],
   ['UDP 3784, or 4784 with `maxHops`', 'nodes with BGP', 'their routers', 'BFD'],
   ['TCP 10256, and each `healthCheckNodePort`', nodes, 'load balancers of a cloud', 'health checks'],
@@ -58,9 +63,9 @@ const byFeature: readonly Row[] = [
 
 const local: readonly Row[] = [
   [`TCP ${healthPorts.uninstall}`, nodes, 'loopback', 'the uninstallation'],
-  ['TCP and UDP 9463', nodes, 'node links', 'DNS for [domain names in policies](../guides/domain-names.md)'],
+  ['TCP and UDP 9463', nodes, 'the pods on that node', 'DNS for [domain names in policies](../guides/domain-names.md)'],
   [`TCP ${keeperHealthPort}, ${certificatesHealthPort}`, databases, 'loopback', '`ovn-keeper`, `ovn-certificates`'],
-  [`UDP ${probePort}`, nodes, 'the join network', '[tunnel probes](../operate/tunnel-probes.md)'],
+  [`UDP ${probePort}`, nodes, 'other nodes, through the tunnels', '[tunnel probes](../operate/tunnel-probes.md)'],
 ];
 
 export function portsPage(): readonly string[] {

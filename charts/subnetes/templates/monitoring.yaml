@@ -44,7 +44,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: No Subnetes controller leads
+            summary: No replica of the Subnetes controller is the leader
             description: Running pods keep their network. New pods wait for an address, and changes of networks, policies and Services have no effect.
             runbook: operator/monitoring/README.md#subnetesnoleader
         - alert: SubnetesProgramDown
@@ -54,7 +54,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ "{{" }} $labels.pod }} does not answer"
-            description: If an agent is down, its pods stay connected, and new pods on the node wait. Its Gateways and links to other clusters move, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.
+            description: If an agent is down, its pods stay connected, and new pods on the node wait. The node's Gateways and its tunnels to other clusters move to other nodes, and BGP routers prefer other nodes. A controller that is down has no effect, as long as another controller leads.
             runbook: operator/monitoring/README.md#subnetesprogramdown
         - alert: SubnetesBGPSessionDown
           expr: subnetes_bgp_session_up == 0
@@ -63,7 +63,7 @@ spec:
             severity: warning
           annotations:
             summary: The BGP session of {{ "{{" }} $labels.pod }} with {{ "{{" }} $labels.router }} is down
-            description: This router sends nothing to the node. Services with externalTrafficPolicy Local lose the endpoints there, unless the node has another session.
+            description: This router sends nothing to the node. Services with externalTrafficPolicy Local get no external traffic at their endpoints on this node, unless the node has a session with another router.
             runbook: operator/monitoring/README.md#subnetesbgpsessiondown
         - alert: SubnetesDatabaseRefuses
           expr: increase(subnetes_line_failures_total{program="controller"}[10m]) > 0
@@ -81,7 +81,7 @@ spec:
             severity: warning
           annotations:
             summary: Another client keeps changing what the {{ "{{" }} $labels.program }} wrote to its database
-            description: Networks may drop packets for a moment each time, until Subnetes has written its rows again.
+            description: After each change by the other client, packets may be dropped until Subnetes has restored its configuration.
             runbook: operator/monitoring/README.md#subnetesrowscontested
         - alert: SubnetesPodsWaitForNetwork
           expr: histogram_quantile(0.99, sum by (le, part) (rate(subnetes_cni_add_seconds_bucket[10m]))) > 10
@@ -135,7 +135,7 @@ spec:
             severity: warning
           annotations:
             summary: The {{ "{{" }} $labels.database }} database of the bundled OVN lacks a member
-            description: There is no effect while two of three members are left. Without a majority, new pods get no network until the database is back or rebuilt.
+            description: There is no effect while two of the database's three replicas (members) are left. Without a majority, new pods get no network until the database is back or rebuilt.
             runbook: operator/monitoring/README.md#subnetesdatabasememberlost
         - alert: SubnetesOvnDeploymentDown
           expr: max by (deployment) (subnetes_ovn_deployment_ready) == 0
@@ -162,6 +162,6 @@ spec:
             severity: critical
           annotations:
             summary: The {{ "{{" }} $labels.family }} neighbour table of {{ "{{" }} $labels.instance }} overflows
-            description: The node and all its pods lose packets to new peers.
+            description: The node and all its pods can't send packets to neighbours whose MAC address is not in the table yet.
             runbook: operator/monitoring/README.md#subnetesneighbourtablefull
 {{- end }}

@@ -22,8 +22,12 @@ export function bgpMetrics(
   gauge('subnetes_bgp_session_up', 'Whether a BGP session is established', ({ state }) =>
     Number(state === 'Established'),
   );
-  gauge('subnetes_bgp_announced_prefixes', 'Prefixes that the router was sent', ({ announced = 0 }) => announced);
-  gauge('subnetes_bgp_learnt_routes', 'Routes of the router that were accepted', ({ learnt = 0 }) => learnt);
+  gauge(
+    'subnetes_bgp_announced_prefixes',
+    'Prefixes that the node has announced to the router',
+    ({ announced = 0 }) => announced,
+  );
+  gauge('subnetes_bgp_learnt_routes', 'Routes that the node has accepted from the router', ({ learnt = 0 }) => learnt);
   const commands = new Counter({
     name: 'subnetes_bgp_commands_total',
     help: 'Commands with which the agent changed the configuration of its BGP speaker',

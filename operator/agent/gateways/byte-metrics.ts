@@ -13,7 +13,7 @@ export interface OutsideBytes extends MeterBytes {
 export function outsideByteMetrics(registry: Registry): (all: readonly OutsideBytes[]) => void {
   const counter = new Counter({
     name: 'subnetes_outside_bytes_total',
-    help: 'Bytes that the rate of a Gateway or floating address passed or dropped on this node',
+    help: 'Bytes that the rate limit of a Gateway or floating IP passed or dropped on this node',
     labelNames: ['object', 'direction', 'outcome'],
     registers: [registry],
   });

@@ -9,7 +9,7 @@ export function kernelMetrics(registry: Registry, failures: () => ReadonlyMap<st
   const registers = [registry];
   new Gauge({
     name: 'subnetes_kernel_failures',
-    help: "Groups of objects that the agent wants in the node's kernel and that are not in place, such as one node link",
+    help: "Parts of the node's kernel configuration that the agent has failed to apply, such as the interfaces and routes for one Vpc",
     labelNames: ['feature'],
     registers,
     collect() {

@@ -18,7 +18,7 @@ export function sandboxMetrics(registry: Registry, count: () => number): void {
 export function addMetrics(registry: Registry): (times: AddTimes) => void {
   const seconds = new Histogram({
     name: 'subnetes_cni_add_seconds',
-    help: 'Time of the parts of a CNI ADD that succeeded: waiting for the address, making the link, writing the port, waiting for OVN flows',
+    help: 'Duration of each step of a successful CNI ADD: waiting for the address, creating the interface, adding it to Open vSwitch, and waiting for OVN flows',
     labelNames: ['part'],
     buckets: [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 30, 60],
     registers: [registry],

@@ -13,13 +13,13 @@ export function probeMetrics(registry: Registry): ProbeObserver {
   const registers = [registry];
   const probes = new Counter({
     name: 'subnetes_tunnel_probes_total',
-    help: 'Probes of other nodes through the overlay. Small ones are sent only after a full-size one was lost',
+    help: 'Test packets that the agent sent through the tunnels to other nodes. It sends a small packet only after a full-size packet was lost',
     labelNames: ['size', 'result'],
     registers,
   });
   const peers = new Gauge({
     name: 'subnetes_tunnel_peers',
-    help: 'Nodes that the agent probes through the overlay, by what gets lost on the way: nothing, large packets or all',
+    help: 'Nodes to which the agent sends test packets through the tunnels. The label loses says which packets are lost: nothing, large or all',
     labelNames: ['loses'],
     registers,
   });

@@ -20,7 +20,7 @@ export function encryptionMetrics(registry: Registry, read: () => NetworkConfig 
     const [encrypted = 0, total = 0] = (encryption?.pairs ?? '').split('/').map(Number);
     return { encrypted, total };
   };
-  gauge('subnetes_encryption_enforced', '1 while every Ready node drops clear tunnel packets', (status) =>
+  gauge('subnetes_encryption_enforced', '1 while every Ready node drops unencrypted tunnel packets', (status) =>
     Number(
       status.encryption?.phase === 'Enforced' &&
         findCondition(status.conditions, 'Ready')?.reason !== 'EncryptionPending',

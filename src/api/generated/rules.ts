@@ -695,7 +695,8 @@ const tree65: RuleTree = {
   rules: [
     {
       rule: "self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))",
-      message: 'has two sizes for one family: write the same prefixLength in both',
+      message:
+        'has two entries of one address family with different prefix lengths: write the same prefixLength in both',
     },
   ],
   items: tree64,
@@ -937,7 +938,8 @@ const tree96: RuleTree = {
     {
       rule: '!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))',
       fieldPath: '.virtual',
-      message: 'moves between the pods of its podSelector and has their MAC addresses: remove target, floating and mac',
+      message:
+        'makes a virtual IP, which has no fixed pod and no MAC address of its own: remove target, floating and mac',
     },
     {
       rule: '!(has(self.floating) && self.floating) || !has(self.mac)',
@@ -1059,12 +1061,12 @@ const tree101: RuleTree = {
       rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'",
       fieldPath: '.qos',
       message:
-        "can't be used with floatingAddresses: Distributed, because each node would allow the whole rate: remove one of the two",
+        "can't be used with floatingAddresses: Distributed, because each node would apply the limit separately: remove one of the two",
     },
     {
       rule: "!has(self.qos) || self.external.bfd != 'Enabled'",
       fieldPath: '.qos',
-      message: "can't be used with external.bfd, because a full link would end the sessions: remove one of the two",
+      message: "can't be used with external.bfd, because the rate limit could drop BFD packets: remove one of the two",
     },
     {
       rule: '!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)',
@@ -1129,7 +1131,7 @@ const tree105: RuleTree = {
       rule: "self.interface != 'eth0' || (has(self.device) && has(self.device.resource) && !has(self.subnet) && !has(self.routes) && self.provision == 'WithPod')",
       fieldPath: '.interface',
       message:
-        'is the interface that every pod has: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision',
+        'is eth0, which every pod has already: write the name of an additional one, for example net1, or write device.resource without subnet, routes and provision',
     },
     {
       rule: "self.interface != 'eth0' || !has(self.services)",
@@ -1140,7 +1142,7 @@ const tree105: RuleTree = {
       rule: "self.provision == 'WithPod' || !has(self.routes) || self.routes.all(r, !isCIDR(r.destination) || cidr(r.destination).prefixLength() > 0)",
       fieldPath: '.routes',
       message:
-        "has a default route, which an interface on request can't take from eth0: remove it, or write provision: WithPod",
+        "has a default route, which an interface with provision: OnRequest can't have: remove it, or write provision: WithPod",
     },
     {
       rule: "!has(self.device) || !has(self.device.vhostUser) || (!has(self.routes) && self.provision == 'WithPod')",
@@ -1375,7 +1377,7 @@ const tree129: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
-      message: 'is reserved for routers that know only numbers of two bytes: write the real AS number',
+      message: 'is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number',
     },
   ],
 };
@@ -1665,7 +1667,7 @@ const tree161: RuleTree = {
       rule: "!has(self.hybridOverlay) || !has(self.encryption) || self.encryption != 'Enabled' || (has(self.hybridOverlay.clearTraffic) && self.hybridOverlay.clearTraffic == 'Allowed')",
       fieldPath: '.hybridOverlay',
       message:
-        'is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept clear traffic with foreign nodes, or remove one of the two',
+        'is never encrypted, and encryption is Enabled: add hybridOverlay.clearTraffic: Allowed to accept unencrypted traffic with nodes that do not run Subnetes, or remove one of the two',
     },
     {
       rule: '!has(self.serviceCidrs) || !(self.serviceCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.serviceCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1771,13 +1773,14 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
       {
         rule: "!has(oldSelf.spec.vpc) || (has(self.spec.vpc) && self.spec.vpc == oldSelf.spec.vpc) || (has(oldSelf.spec.physical) && has(oldSelf.status) && !has(oldSelf.status.router) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))",
         fieldPath: '.spec.vpc',
-        message: "can't be changed, because IPs hold addresses here: create another Subnet in the other Vpc",
+        message:
+          "can't be changed, because pods may have addresses of this Subnet: create another Subnet in the other Vpc",
       },
       {
         rule: "self.spec.cidrs == oldSelf.spec.cidrs || (has(oldSelf.status) && !has(oldSelf.status.gateways) && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False')) || (has(oldSelf.status) && has(oldSelf.status.cidrs) ? self.spec.cidrs.size() >= oldSelf.status.cidrs.size() && [0, 1].all(i, i >= oldSelf.status.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.status.cidrs[i])) : self.spec.cidrs.size() >= oldSelf.spec.cidrs.size() && [0, 1].all(i, i >= oldSelf.spec.cidrs.size() || !isCIDR(self.spec.cidrs[i]) || cidr(self.spec.cidrs[i]).containsCIDR(oldSelf.spec.cidrs[i])))",
         fieldPath: '.spec.cidrs',
         message:
-          "can't be changed, because IPs hold addresses here, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods",
+          "can't be changed, because pods may have addresses of this Subnet, except to wider ranges that contain the present ones in the same order, or by a range of the other family at the end of the list: for a smaller range, another range or fewer families, create a second Subnet with the same selectors, delete this one, and recreate its pods",
       },
       {
         rule: 'self.spec.cidrs == oldSelf.spec.cidrs || !has(oldSelf.status) || !has(oldSelf.status.gateways) || has(oldSelf.status.cidrs)',

@@ -6,15 +6,15 @@ import type { Resource } from '../resource.ts';
  */
 export interface VpcSpec {
   /**
-   * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
+   * Connects every node to this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and nodes have no route into it.
    */
   readonly nodeAttachment?: VpcNodeAttachment;
   /**
-   * Routes of the Vpc's router, by destination or by source; several next hops share the flows.
+   * Static routes of the Vpc's router, which match packets by their destination or source address. If a route has several next hops, connections are spread over them (ECMP).
    */
   readonly staticRoutes?: readonly VpcStaticRoute[];
   /**
-   * Policies that the router applies before its routes; the smallest priority that matches wins.
+   * Rules for policy-based routing, which take precedence over the Vpc's routes. If several rules match a packet, the rule with the smallest priority applies.
    */
   readonly policyRoutes?: readonly VpcPolicyRoute[];
   /**
@@ -22,7 +22,7 @@ export interface VpcSpec {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that nodes can use at their ClusterIP without a nodeAttachment, for example webhooks of the API server. The default is none.
+   * Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
@@ -30,25 +30,25 @@ export interface VpcSpec {
    */
   readonly multicast?: 'Flooded' | 'Joined';
   /**
-   * Services of this Vpc that answer at their NodePorts and load balancer addresses without a nodeAttachment; absent means none.
+   * Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that chosen pods of the default Vpc, such as an ingress controller, can use at their ClusterIP; absent means none.
+   * Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedService[];
   /**
-   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
    */
   readonly connectionsPerNode?: number;
 }
 
 /**
- * Gives each node a port in this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and no node is attached.
+ * Connects every node to this Vpc, so that nodes and pods reach each other. If omitted, the Vpc is private, and nodes have no route into it.
  */
 export interface VpcNodeAttachment {
   /**
@@ -74,15 +74,15 @@ export interface VpcStaticRoute {
    */
   readonly destination?: string;
   /**
-   * Matches packets from this range. If its prefix is longer than that of a Subnet or of the join network, the route also captures packets to these networks. To avoid that, use a policyRoute with the action Reroute.
+   * Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
    */
   readonly source?: string;
   /**
-   * The routers that the packets go to.
+   * The addresses of the routers to which matching packets are sent.
    */
   readonly nextHops?: readonly string[];
   /**
-   * Drops the packets.
+   * Drops the packets that match this route.
    */
   readonly blackhole?: boolean;
   /**
@@ -120,7 +120,7 @@ export interface VpcPolicyRoute {
    */
   readonly action: 'Allow' | 'Drop' | 'Reroute';
   /**
-   * The routers that Reroute sends the packet to.
+   * The routers to which matching packets are sent, if the action is Reroute.
    */
   readonly nextHops?: readonly string[];
 }
@@ -214,7 +214,7 @@ export interface LabelSelectorRequirement {
  */
 export interface VpcStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -222,7 +222,7 @@ export interface VpcStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -232,19 +232,19 @@ export interface VpcStatus {
    */
   readonly router?: string;
   /**
-   * How many Subnets name this Vpc.
+   * The number of Subnets in this Vpc.
    */
   readonly subnets?: number;
   /**
-   * How many Gateways name this Vpc.
+   * The number of Gateways of this Vpc.
    */
   readonly gateways?: number;
   /**
-   * The permanent number in the names of the interfaces that connect this Vpc to a node, such as vpclink12.
+   * An internal number of this Vpc that never changes. It appears in the names of the Vpc's network interfaces on the nodes, such as vpclink12.
    */
   readonly link?: number;
   /**
-   * How many nodes have a port in this Vpc.
+   * The number of nodes that are connected to this Vpc through its nodeAttachment.
    */
   readonly attachedNodes?: number;
   /**
@@ -252,15 +252,15 @@ export interface VpcStatus {
    */
   readonly clusterServices?: readonly string[];
   /**
-   * The Services of spec.servicesForNodes that are offered to the nodes now, each as namespace/name.
+   * The Services from spec.servicesForNodes that nodes can currently reach, each as namespace/name.
    */
   readonly servicesForNodes?: readonly string[];
   /**
-   * The number in the names of the interfaces through which a node reaches these Services.
+   * An internal number that appears in the names of the network interfaces through which nodes reach this Vpc's Services.
    */
   readonly serviceLink?: number;
   /**
-   * The part of joinCidrs that nodes use for the SNAT of external clients. It is present only if policyEnforcement is Strict.
+   * The source addresses that pods see when a node forwards an external client with SNAT, as for a NodePort. These ranges are a part of status.joinCidrs. The field is present only if the NetworkConfig's policyEnforcement is Strict.
    */
   readonly forwardedCidrs?: readonly string[];
   /**
@@ -276,7 +276,7 @@ export interface VpcStatus {
    */
   readonly sharedServices?: readonly string[];
   /**
-   * The Gateways of this Vpc with external.nodeAddress, from which the agents learn which nodes must connect them.
+   * The Gateways of this Vpc that use their node's address (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
    */
   readonly nodeGateways?: readonly VpcNodeGateway[];
 }
@@ -294,7 +294,7 @@ export interface Condition {
    */
   readonly status: 'True' | 'False' | 'Unknown';
   /**
-   * The metadata.generation that this speaks of.
+   * The metadata.generation that this condition describes.
    */
   readonly observedGeneration?: number;
   /**
@@ -320,7 +320,7 @@ export interface VpcNodeGateway {
    */
   readonly name: string;
   /**
-   * The permanent number in the names of its interfaces on a node.
+   * An internal number that never changes, and appears in the names of the Gateway's network interfaces on a node.
    */
   readonly link: number;
   /**
@@ -346,11 +346,11 @@ export interface VpcPeeringSpec {
    */
   readonly cluster?: string;
   /**
-   * The ranges of vpc that peer can reach, by default all Subnets of vpc.
+   * The ranges of the first Vpc (spec.vpc) that the second Vpc can reach. The default is all Subnets of the first Vpc.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The ranges of peer that vpc can reach, by default all Subnets of peer; required with cluster.
+   * The ranges of the second Vpc (spec.peer) that the first Vpc can reach. The default is all Subnets of the second Vpc. The field is required if the second Vpc is in another cluster.
    */
   readonly peerCidrs?: readonly string[];
 }
@@ -360,7 +360,7 @@ export interface VpcPeeringSpec {
  */
 export interface VpcPeeringStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -368,37 +368,37 @@ export interface VpcPeeringStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The permanent number of the link between the two routers, from which the addresses of that link follow.
+   * An internal number that identifies the connection between the two Vpcs' routers in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
    */
   readonly link?: number;
   /**
-   * The ranges of vpc that peer can reach now.
+   * The ranges of the first Vpc (spec.vpc) that the second Vpc can currently reach.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The ranges of peer that vpc can reach now.
+   * The ranges of the second Vpc (spec.peer) that the first Vpc can currently reach.
    */
   readonly peerCidrs?: readonly string[];
   /**
-   * The border node that carries the traffic to the other cluster now.
+   * The node that currently carries the traffic to the other cluster.
    */
   readonly activeNode?: string;
   /**
-   * The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+   * The settings from which the agents create the tunnels to the other cluster. The field is absent until both clusters have a matching VpcPeering.
    */
   readonly tunnel?: VpcPeeringTunnel;
 }
 
 /**
- * The tunnels to the other cluster, which agents read; absent unless both clusters consent.
+ * The settings from which the agents create the tunnels to the other cluster. The field is absent until both clusters have a matching VpcPeering.
  */
 export interface VpcPeeringTunnel {
   /**
-   * The Geneve VNI, which follows from the names of both clusters and both Vpcs.
+   * The tunnels' Geneve VNI, which is derived from the names of both clusters and both Vpcs.
    */
   readonly key: number;
   /**
-   * The largest packet of a pod that passes.
+   * The size of the largest packet that a pod can send to the other cluster.
    */
   readonly mtu: number;
   /**
@@ -406,11 +406,11 @@ export interface VpcPeeringTunnel {
    */
   readonly encrypted?: boolean;
   /**
-   * The border nodes of this cluster, in the order in which they take over.
+   * The nodes of this cluster that can carry the peering's traffic, in their order for failover.
    */
   readonly nodes: readonly VpcPeeringTunnelNode[];
   /**
-   * The border nodes of the other cluster.
+   * The nodes of the other cluster that can carry the peering's traffic.
    */
   readonly remotes: readonly VpcPeeringTunnelRemote[];
 }
@@ -420,11 +420,11 @@ export interface VpcPeeringTunnel {
  */
 export interface VpcPeeringTunnelNode {
   /**
-   * The node.
+   * The name of the node.
    */
   readonly name: string;
   /**
-   * Its address inside WireGuard.
+   * The node's IP address inside the WireGuard tunnel.
    */
   readonly innerAddress?: string;
 }
@@ -434,15 +434,15 @@ export interface VpcPeeringTunnelNode {
  */
 export interface VpcPeeringTunnelRemote {
   /**
-   * The address at which it is reached.
+   * The address at which this cluster reaches the remote node.
    */
   readonly address: string;
   /**
-   * Its address inside WireGuard.
+   * The node's IP address inside the WireGuard tunnel.
    */
   readonly innerAddress?: string;
   /**
-   * Its public key of WireGuard, in Base64.
+   * The node's WireGuard public key, in Base64.
    */
   readonly publicKey?: string;
 }
@@ -456,11 +456,11 @@ export interface RemoteClusterSpec {
    */
   readonly server: string;
   /**
-   * The Secret in subnetes-system with token and ca.crt for that server.
+   * The Secret in subnetes-system that has the credentials for the other cluster's API server, in the keys token and ca.crt.
    */
   readonly secret: string;
   /**
-   * Which nodes may be border nodes; they must also be Ready and allow gateways. Default: {"replicas":2}.
+   * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
    */
   readonly placement: RemoteClusterPlacement;
   /**
@@ -474,19 +474,19 @@ export interface RemoteClusterSpec {
 }
 
 /**
- * Which nodes may be border nodes; they must also be Ready and allow gateways.
+ * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
  */
 export interface RemoteClusterPlacement {
   /**
-   * Selects nodes by their labels. The default is all.
+   * Selects the candidate nodes by their labels. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The number of border nodes, the active one included. Default: 2.
+   * The number of nodes that can carry the traffic to the other cluster. One of them is active, and the others are standbys. Default: 2.
    */
   readonly replicas: number;
   /**
-   * The preferred nodes, the most preferred first.
+   * The nodes to use if possible, in order of preference.
    */
   readonly preferredNodes?: readonly string[];
 }
@@ -496,7 +496,7 @@ export interface RemoteClusterPlacement {
  */
 export interface RemoteClusterStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -504,55 +504,55 @@ export interface RemoteClusterStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * The border nodes of this cluster.
+   * The nodes of this cluster that carry the traffic to the other cluster (border nodes).
    */
   readonly nodes?: readonly string[];
   /**
-   * How packets travel between the clusters; absent while the two have not agreed.
+   * Whether traffic between the two clusters is encrypted. The field is absent until the settings of both clusters agree.
    */
   readonly link?: 'Clear' | 'Encrypted';
   /**
-   * What this cluster tells the other one, whose controller reads it here.
+   * The nodes, peerings and Services that this cluster publishes for the other cluster. The other cluster's controller reads this field.
    */
   readonly offer?: ClusterOffer;
   /**
-   * The last valid offer of the other cluster.
+   * The last valid copy of the nodes, peerings and Services that the other cluster has published for this cluster.
    */
   readonly heard?: ClusterOffer;
 }
 
 /**
- * What this cluster tells the other one, whose controller reads it here.
+ * The nodes, peerings and Services that this cluster publishes for the other cluster. The other cluster's controller reads this field.
  */
 export interface ClusterOffer {
   /**
-   * The clusterName of the cluster that makes the offer.
+   * The name of the cluster that publishes this information.
    */
   readonly cluster: string;
   /**
-   * Its border nodes.
+   * The publishing cluster's border nodes, which carry the traffic between the two clusters.
    */
   readonly nodes: readonly ClusterOfferNode[];
   /**
-   * The MTU of the network between the clusters, as this side knows it.
+   * The MTU of the network between the two clusters, according to the cluster that publishes this information.
    */
   readonly mtu?: number;
   /**
-   * With Required, the cluster accepts only an encrypted link. With Preferred, it also accepts an unencrypted link. If absent, the cluster does not encrypt.
+   * Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
    */
   readonly encryption?: 'Required' | 'Preferred';
   /**
-   * The Services that it exports to the other cluster.
+   * The Services that the publishing cluster exports to the other cluster.
    */
   readonly services?: readonly ClusterOfferService[];
   /**
-   * Its VpcPeerings with the other cluster.
+   * The publishing cluster's VpcPeerings with the other cluster.
    */
   readonly peerings: readonly ClusterOfferPeering[];
 }
@@ -562,11 +562,11 @@ export interface ClusterOffer {
  */
 export interface ClusterOfferNode {
   /**
-   * The address at which the other cluster reaches it.
+   * The address at which the other cluster reaches this node.
    */
   readonly address: string;
   /**
-   * Its public key of WireGuard for links between clusters, in Base64.
+   * The node's WireGuard public key for traffic between clusters, in Base64.
    */
   readonly publicKey?: string;
 }
@@ -576,35 +576,35 @@ export interface ClusterOfferNode {
  */
 export interface ClusterOfferService {
   /**
-   * Its namespace.
+   * The namespace of the exported Service.
    */
   readonly namespace: string;
   /**
-   * Its name.
+   * The name of the exported Service.
    */
   readonly name: string;
   /**
-   * When its ServiceExport was created; in a conflict the oldest wins.
+   * When the ServiceExport was created. If several clusters export the Service with different settings, the oldest export's settings apply.
    */
   readonly created: string;
   /**
-   * True if it has no ClusterIP.
+   * True if the exported Service is headless, and so has no ClusterIP.
    */
   readonly headless?: boolean;
   /**
-   * The timeout of its session affinity; absent means none.
+   * The session affinity timeout of the exported Service. The field is absent if the Service has no session affinity.
    */
   readonly affinitySeconds?: number;
   /**
-   * Its address families.
+   * The address families of the exported Service.
    */
   readonly families: readonly ('IPv4' | 'IPv6')[];
   /**
-   * Its ports.
+   * The ports of the exported Service.
    */
   readonly ports: readonly ClusterOfferPort[];
   /**
-   * Its ready endpoints that the other cluster reaches.
+   * The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
    */
   readonly slices: readonly ClusterOfferSlice[];
 }
@@ -614,19 +614,19 @@ export interface ClusterOfferService {
  */
 export interface ClusterOfferPort {
   /**
-   * Its name, which joins a port of the Service with one of the endpoints.
+   * The port's name, which matches a port of the Service to a port of its endpoints.
    */
   readonly name?: string;
   /**
-   * Its transport protocol.
+   * The port's transport protocol.
    */
   readonly protocol: 'TCP' | 'UDP' | 'SCTP';
   /**
-   * Its number.
+   * The port number.
    */
   readonly port: number;
   /**
-   * Its application protocol.
+   * The port's application protocol.
    */
   readonly appProtocol?: string;
 }
@@ -636,7 +636,7 @@ export interface ClusterOfferPort {
  */
 export interface ClusterOfferSlice {
   /**
-   * The Vpc in the cluster that makes the offer.
+   * The Vpc in which these endpoints run, in the exporting cluster.
    */
   readonly vpc: string;
   /**
@@ -644,7 +644,7 @@ export interface ClusterOfferSlice {
    */
   readonly ports: readonly ClusterOfferPort[];
   /**
-   * The endpoints.
+   * The pods behind the exported Service.
    */
   readonly endpoints: readonly ClusterOfferEndpoint[];
 }
@@ -654,11 +654,11 @@ export interface ClusterOfferSlice {
  */
 export interface ClusterOfferEndpoint {
   /**
-   * The address.
+   * The pod's IP address.
    */
   readonly address: string;
   /**
-   * The name of the pod below a headless Service.
+   * The pod's host name, which becomes a part of its DNS name if the Service is headless.
    */
   readonly hostname?: string;
 }
@@ -668,23 +668,23 @@ export interface ClusterOfferEndpoint {
  */
 export interface ClusterOfferPeering {
   /**
-   * The Vpc in the cluster that makes the offer.
+   * The peered Vpc in the cluster that publishes this information.
    */
   readonly vpc: string;
   /**
-   * The Vpc in the other cluster.
+   * The peered Vpc in the cluster that reads this information.
    */
   readonly peer: string;
   /**
-   * The ranges of vpc that peer may reach.
+   * The address ranges of the publishing cluster's Vpc that the other cluster may reach.
    */
   readonly cidrs: readonly string[];
   /**
-   * The ranges that vpc sends to peer.
+   * The address ranges that the publishing cluster's Vpc routes to the other cluster.
    */
   readonly peerCidrs: readonly string[];
   /**
-   * The largest packet that all pods of vpc can receive.
+   * The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
    */
   readonly mtu?: number;
 }
@@ -694,7 +694,7 @@ export interface ClusterOfferPeering {
  */
 export interface SubnetSpec {
   /**
-   * Overlay: a network of a Vpc; External: a physical network for Gateways, floating addresses and Services, and with a vpc also for pods; Unmanaged: a switch for additional interfaces, without addresses, router or policies. Default: "Overlay".
+   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
    */
   readonly type: 'Overlay' | 'External' | 'Unmanaged';
   /**
@@ -702,11 +702,11 @@ export interface SubnetSpec {
    */
   readonly vpc?: string;
   /**
-   * Where the physical network of an External Subnet is; optional for type Unmanaged.
+   * The physical network and VLAN of the Subnet. The field is required for the type External, and optional for the type Unmanaged.
    */
   readonly physical?: SubnetPhysical;
   /**
-   * The ranges of the Subnet, at most one of each family, and none only for type Unmanaged; while pods run, each can be replaced by a wider one that contains it, and a range of the other family can be appended. Default: [].
+   * The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family. Default: [].
    */
   readonly cidrs: readonly string[];
   /**
@@ -718,7 +718,7 @@ export interface SubnetSpec {
    */
   readonly excludes?: readonly string[];
   /**
-   * Ranges of this Subnet for some of its pods; the other pods get addresses outside of all pools, and an address in two pools belongs to the first.
+   * Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
    */
   readonly pools?: readonly SubnetPool[];
   /**
@@ -726,7 +726,7 @@ export interface SubnetSpec {
    */
   readonly mtu?: number;
   /**
-   * Serves the pods that no other Subnet serves; several such Subnets must be in one Vpc and differ in priority.
+   * Makes this a default Subnet, which gives addresses to the pods that no other Subnet selects. If there are several default Subnets, they must be in one Vpc and have different priorities.
    */
   readonly default?: boolean;
   /**
@@ -734,23 +734,23 @@ export interface SubnetSpec {
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Of the namespaces that namespaceSelector selects, serves only pods with these labels. The default is all.
+   * Limits the Subnet to the pods with these labels, within the namespaces that namespaceSelector selects. The default is all pods of these namespaces.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The order among Subnets that serve one pod: the smaller number wins. Default: 500.
+   * If several Subnets select a pod, the Subnet with the smallest priority comes first. Default: 500.
    */
   readonly priority: number;
   /**
-   * Which namespaces may name this Subnet in an IP of their own. Default: {"from":"Served"}.
+   * Which namespaces may request addresses of this Subnet explicitly, by naming it in an IP object or a NetworkAttachment. Default: {"from":"Served"}.
    */
   readonly allowedNamespaces: SubnetAllowedNamespaces;
   /**
-   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
+   * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
    */
   readonly virtualIPs?: SubnetVirtualIPs;
   /**
@@ -758,7 +758,7 @@ export interface SubnetSpec {
    */
   readonly limits?: SubnetLimits;
   /**
-   * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets. Default: {"marking":"Allowed"}.
+   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos: SubnetQoS;
   /**
@@ -770,25 +770,25 @@ export interface SubnetSpec {
    */
   readonly isolation: SubnetIsolation;
   /**
-   * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask. Default: {"mode":"Disabled","leaseSeconds":3600}.
+   * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client. Default: {"mode":"Disabled","leaseSeconds":3600}.
    */
   readonly dhcp: SubnetDhcp;
   /**
-   * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
    */
   readonly evpn?: SubnetEVPN;
   /**
-   * IPv6 router advertisements; addresses always come from an IP, never from SLAAC. Default: {"mode":"Disabled"}.
+   * The IPv6 router advertisements that the Subnet sends. Subnetes always assigns the addresses itself, so pods and virtual machines can't use SLAAC. Default: {"mode":"Disabled"}.
    */
   readonly routerAdvertisements: SubnetRouterAdvertisements;
 }
 
 /**
- * Where the physical network of an External Subnet is; optional for type Unmanaged.
+ * The physical network and VLAN of the Subnet. The field is required for the type External, and optional for the type Unmanaged.
  */
 export interface SubnetPhysical {
   /**
-   * The ProviderNetwork whose uplinks lead there.
+   * The ProviderNetwork that names the nodes' NICs on this physical network.
    */
   readonly providerNetwork: string;
   /**
@@ -796,7 +796,7 @@ export interface SubnetPhysical {
    */
   readonly routerAddresses?: readonly string[];
   /**
-   * The VLAN tag of the network on the uplinks. The default is untagged.
+   * The VLAN ID of the physical network. If omitted, packets are untagged.
    */
   readonly vlan?: number;
 }
@@ -810,11 +810,11 @@ export interface SubnetPool {
    */
   readonly name: string;
   /**
-   * Addresses and ranges inside cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If the pool has no range of an address family, its pods get their address of that family from outside all pools.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
    */
   readonly ranges: readonly string[];
   /**
-   * The namespaces whose pods get their addresses here. The default is all that the Subnet serves.
+   * Selects the namespaces whose pods get their addresses from this pool. The default is all namespaces that use the Subnet.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
@@ -824,21 +824,21 @@ export interface SubnetPool {
 }
 
 /**
- * Which namespaces may name this Subnet in an IP of their own.
+ * Which namespaces may request addresses of this Subnet explicitly, by naming it in an IP object or a NetworkAttachment.
  */
 export interface SubnetAllowedNamespaces {
   /**
-   * Served permits the namespaces whose pods the Subnet serves. Selector permits the namespaces that the field selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
+   * Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from: 'Served' | 'Selector' | 'All' | 'None';
   /**
-   * The namespaces of from: Selector.
+   * Selects the permitted namespaces, if allowedNamespaces.from is Selector.
    */
   readonly selector?: LabelSelector;
 }
 
 /**
- * Permits IPs with spec.virtual, whose addresses move between pods. If omitted, no namespace may have one here.
+ * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
  */
 export interface SubnetVirtualIPs {
   /**
@@ -852,13 +852,13 @@ export interface SubnetVirtualIPs {
  */
 export interface SubnetLimits {
   /**
-   * How many IPs one namespace may have here. The default is no limit.
+   * How many IP objects one namespace may have in the Subnet. Each pod interface has one IP object. The default is no limit.
    */
   readonly addressesPerNamespace?: number;
 }
 
 /**
- * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets.
+ * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
  */
 export interface SubnetQoS {
   /**
@@ -870,7 +870,7 @@ export interface SubnetQoS {
    */
   readonly egress?: SubnetRateLimit;
   /**
-   * Whether QoSPolicies may set the DSCP field of packets of pods here. Default: "Allowed".
+   * Whether QoSPolicies may set the DSCP field in the packets of the Subnet's pods. Default: "Allowed".
    */
   readonly marking: 'Allowed' | 'Denied';
 }
@@ -884,7 +884,7 @@ export interface SubnetRateLimit {
    */
   readonly rate: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -894,11 +894,11 @@ export interface SubnetRateLimit {
  */
 export interface SubnetEgress {
   /**
-   * Distributed: each pod leaves by its own node; Centralized: through gateways; None: nothing leaves; Auto: Distributed where the Vpc has a nodeAttachment, else None. Default: "Auto".
+   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise. Default: "Auto".
    */
   readonly mode: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
-   * The Gateways of mode Centralized: those that are Ready with the smallest priority share the flows.
+   * The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
    */
   readonly gateways?: readonly string[];
   /**
@@ -934,11 +934,11 @@ export interface SubnetIsolation {
  */
 export interface SubnetPeer {
   /**
-   * All addresses of this Subnet of the same Vpc.
+   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
    */
   readonly subnet?: string;
   /**
-   * All addresses of this range.
+   * Allows connections from all addresses of this range.
    */
   readonly cidr?: string;
   /**
@@ -948,11 +948,11 @@ export interface SubnetPeer {
 }
 
 /**
- * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask.
+ * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client.
  */
 export interface SubnetDhcp {
   /**
-   * Whether requests are answered. Default: "Disabled".
+   * Whether the Subnet answers DHCP requests. Default: "Disabled".
    */
   readonly mode: 'Enabled' | 'Disabled';
   /**
@@ -960,7 +960,7 @@ export interface SubnetDhcp {
    */
   readonly leaseSeconds: number;
   /**
-   * The DNS servers in the answer, the preferred first.
+   * The DNS servers that DHCP announces, in order of preference.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -968,13 +968,13 @@ export interface SubnetDhcp {
    */
   readonly searchDomains?: readonly string[];
   /**
-   * The NTP servers in the answer, the preferred first; IPv4 only, because OVN has no DHCPv6 option for them.
+   * The NTP servers that DHCP announces, in order of preference. They must have IPv4 addresses, because OVN has no DHCPv6 option for NTP.
    */
   readonly ntpServers?: readonly string[];
 }
 
 /**
- * Stretches the Subnet to hosts behind VTEPs of the fabric, through the BGPPeers that announce it; needs OVN 26.03.
+ * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
  */
 export interface SubnetEVPN {
   /**
@@ -984,11 +984,11 @@ export interface SubnetEVPN {
 }
 
 /**
- * IPv6 router advertisements; addresses always come from an IP, never from SLAAC.
+ * The IPv6 router advertisements that the Subnet sends. Subnetes always assigns the addresses itself, so pods and virtual machines can't use SLAAC.
  */
 export interface SubnetRouterAdvertisements {
   /**
-   * Stateful and Stateless: addresses and options come by DHCPv6, never by SLAAC; Disabled: no advertisements. Default: "Disabled".
+   * With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements. Default: "Disabled".
    */
   readonly mode: 'Disabled' | 'Stateful' | 'Stateless';
   /**
@@ -1006,7 +1006,7 @@ export interface SubnetRouterAdvertisements {
  */
 export interface SubnetStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -1014,17 +1014,17 @@ export interface SubnetStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+   * When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
    */
   readonly editedAt?: string;
   /**
-   * The VNI of spec.evpn, while it is in effect.
+   * The VXLAN network identifier from spec.evpn. The field is present only while EVPN is in effect for the Subnet.
    */
   readonly vni?: number;
   /**
@@ -1032,15 +1032,15 @@ export interface SubnetStatus {
    */
   readonly logicalSwitch?: string;
   /**
-   * The ranges in effect; they follow spec.cidrs as soon as nothing is in the way of a wider range.
+   * The ranges that the Subnet currently uses. If you widen spec.cidrs, this field changes only when the wider range overlaps no other network.
    */
   readonly cidrs?: readonly string[];
   /**
-   * The wider ranges of the spec while they overlap something; the Subnet works on with cidrs.
+   * The ranges from spec.cidrs that can't take effect because they overlap another network. Meanwhile, the Subnet keeps using the ranges in status.cidrs.
    */
   readonly refusedCidrs?: readonly string[];
   /**
-   * Ranges that the Subnet has outgrown; their network and broadcast addresses are not assigned, because older pods still have that prefix length.
+   * The ranges that the Subnet had before it was widened. Subnetes does not assign their network and broadcast addresses, because older pods are still configured with these ranges.
    */
   readonly earlierCidrs?: readonly string[];
   /**
@@ -1052,7 +1052,7 @@ export interface SubnetStatus {
    */
   readonly router?: readonly string[];
   /**
-   * The MTU of pods' interfaces here.
+   * The MTU of the pods' interfaces in this Subnet.
    */
   readonly mtu?: number;
   /**
@@ -1060,11 +1060,11 @@ export interface SubnetStatus {
    */
   readonly egress?: SubnetEgressStatus;
   /**
-   * The usage of the IPv4 range, without the addresses of pools.
+   * The numbers of used and free IPv4 addresses, not counting the addresses in spec.pools.
    */
   readonly ipv4?: AddressUsage;
   /**
-   * The usage of the IPv6 range, without the addresses of pools.
+   * The numbers of used and free IPv6 addresses, not counting the addresses in spec.pools.
    */
   readonly ipv6?: AddressUsage;
   /**
@@ -1072,11 +1072,11 @@ export interface SubnetStatus {
    */
   readonly pools?: readonly SubnetPoolUsage[];
   /**
-   * Used and total addresses of the pools in one line, for example batch 20/20, db 3/10; of two families the one with fewer free addresses.
+   * The used and total addresses of each pool in one line, for example batch 20/20, db 3/10. For a dual-stack pool, the line shows the address family with fewer free addresses.
    */
   readonly poolsUsed?: string;
   /**
-   * The namespaces that this Subnet serves.
+   * The namespaces whose pods get their addresses from this Subnet.
    */
   readonly namespaces?: SubnetServedNamespaces;
 }
@@ -1086,29 +1086,29 @@ export interface SubnetStatus {
  */
 export interface SubnetEgressStatus {
   /**
-   * The mode in effect.
+   * The egress mode that is in effect.
    */
   readonly mode?: 'Distributed' | 'Centralized' | 'None';
   /**
-   * The Gateways that carry it now.
+   * The Gateways that currently carry the Subnet's outgoing traffic.
    */
   readonly gateways?: readonly string[];
 }
 
 /**
- * The usage of the IPv4 range, without the addresses of pools.
+ * The numbers of used and free IPv4 addresses, not counting the addresses in spec.pools.
  */
 export interface AddressUsage {
   /**
-   * Addresses that can be given: all of the range but network, broadcast, router and excluded ones.
+   * The number of assignable addresses. It omits the network and broadcast addresses, the router's address, and excluded addresses.
    */
   readonly total?: string;
   /**
-   * Addresses that IPs hold.
+   * The number of addresses that are allocated or reserved.
    */
   readonly used?: string;
   /**
-   * Addresses that can be given now.
+   * The number of free addresses.
    */
   readonly available?: string;
   /**
@@ -1126,25 +1126,25 @@ export interface SubnetPoolUsage {
    */
   readonly name: string;
   /**
-   * The usage of its IPv4 addresses.
+   * The numbers of used and free IPv4 addresses in the pool.
    */
   readonly ipv4?: AddressUsage;
   /**
-   * The usage of its IPv6 addresses.
+   * The numbers of used and free IPv6 addresses in the pool.
    */
   readonly ipv6?: AddressUsage;
 }
 
 /**
- * The namespaces that this Subnet serves.
+ * The namespaces whose pods get their addresses from this Subnet.
  */
 export interface SubnetServedNamespaces {
   /**
-   * How many namespaces it serves.
+   * The number of namespaces whose pods get their addresses from this Subnet.
    */
   readonly serving?: number;
   /**
-   * Namespaces that it selects but a Subnet of another Vpc serves.
+   * The namespaces that this Subnet selects, but whose pods use a Subnet of another Vpc that takes precedence.
    */
   readonly shadowed?: readonly SubnetShadowedNamespace[];
 }
@@ -1154,11 +1154,11 @@ export interface SubnetServedNamespaces {
  */
 export interface SubnetShadowedNamespace {
   /**
-   * The namespace.
+   * The name of the namespace.
    */
   readonly namespace: string;
   /**
-   * The Subnet that serves it.
+   * The Subnet that the namespace's pods use instead.
    */
   readonly by: string;
 }
@@ -1168,7 +1168,7 @@ export interface SubnetShadowedNamespace {
  */
 export interface VpcClassSpec {
   /**
-   * The ranges from which Subnets are allocated automatically. Each Subnet gets one range of each address family in this list.
+   * The address space from which teams' Subnets get their ranges automatically. If the list has both IPv4 and IPv6 entries, each Subnet gets one range of each family.
    */
   readonly ranges: readonly VpcClassRange[];
   /**
@@ -1180,31 +1180,31 @@ export interface VpcClassSpec {
    */
   readonly limits: VpcClassLimits;
   /**
-   * Fields that are copied into each Vpc.
+   * Settings for the Vpc that the controller creates for each VpcClaim.
    */
   readonly vpc?: VpcClassVpc;
   /**
-   * Fields that are copied into each Subnet.
+   * Settings for every Subnet that the controller creates for a VpcClaim.
    */
   readonly subnet?: VpcClassSubnet;
   /**
-   * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
+   * Settings for the NAT gateway that the controller creates for each VpcClaim. If omitted, VpcClaims get no Gateway.
    */
   readonly gateway?: VpcClassGateway;
   /**
-   * A Vpc that holds the Subnets of all claims, which are then isolated from each other inside it. If omitted, each claim gets its own Vpc.
+   * An existing Vpc in which the controller creates the Subnets of all VpcClaims of this class. The Subnets of different VpcClaims are still isolated from each other. If omitted, each VpcClaim gets its own Vpc.
    */
   readonly sharedVpc?: string;
   /**
-   * Who else may open connections into the Subnets in a shared Vpc.
+   * With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself.
    */
   readonly allowFrom?: readonly SubnetPeer[];
   /**
-   * With Additional, the claims' Subnets serve only NetworkAttachments, and each pod's eth0 keeps its usual Subnet. The default is All.
+   * Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
-   * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+   * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
    */
   readonly grants?: VpcClassGrants;
 }
@@ -1214,11 +1214,11 @@ export interface VpcClassSpec {
  */
 export interface VpcClassRange {
   /**
-   * The network that is divided.
+   * The network from which the ranges of Subnets are allocated.
    */
   readonly cidr: string;
   /**
-   * The size of an automatic range.
+   * The prefix length of each range that is allocated to a Subnet.
    */
   readonly prefixLength: number;
 }
@@ -1228,15 +1228,15 @@ export interface VpcClassRange {
  */
 export interface VpcClassLimits {
   /**
-   * VpcClaims.
+   * The maximum number of VpcClaims in a namespace.
    */
   readonly claims: number;
   /**
-   * Subnets of all its claims.
+   * The maximum number of Subnets, over all VpcClaims of a namespace.
    */
   readonly subnets: number;
   /**
-   * The sum of the sizes of their IPv4 ranges.
+   * The maximum total size of the IPv4 ranges of a namespace's Subnets, as a number of addresses.
    */
   readonly ipv4Addresses: number;
   /**
@@ -1246,37 +1246,37 @@ export interface VpcClassLimits {
 }
 
 /**
- * Fields that are copied into each Vpc.
+ * Settings for the Vpc that the controller creates for each VpcClaim.
  */
 export interface VpcClassVpc {
   /**
-   * The Services of the cluster that pods reach, such as DNS. The default is those of the NetworkConfig.
+   * The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Private ranges that pods of a Vpc without nodeAttachment may reach with a node's address; absent means public addresses only, and no entry opens nodes, Services, other Vpcs or metadata services.
+   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * How many outgoing connections, and how many connections to exposed and shared Services, one node forwards for the Vpc at a time; absent means 16384 each, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
    */
   readonly connectionsPerNode?: number;
 }
 
 /**
- * Fields that are copied into each Subnet.
+ * Settings for every Subnet that the controller creates for a VpcClaim.
  */
 export interface VpcClassSubnet {
   /**
-   * The highest rate of each pod, with or without a QoSPolicy, and whether QoSPolicies may mark packets. Default: {"marking":"Allowed"}.
+   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos: SubnetQoS;
   /**
-   * Answers DHCPv4 and DHCPv6 requests of virtual machines and of pods that ask. Default: {"mode":"Disabled","leaseSeconds":3600}.
+   * The Subnet's DHCPv4 and DHCPv6 server, for virtual machines and for pods that run a DHCP client. Default: {"mode":"Disabled","leaseSeconds":3600}.
    */
   readonly dhcp: SubnetDhcp;
   /**
-   * Which workloads keep their addresses while no pod runs. A pod of a StatefulSet keeps them until the StatefulSet is deleted or scaled below that pod. A stopped virtual machine keeps them until it is deleted. Default: "Never".
+   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
@@ -1290,25 +1290,25 @@ export interface VpcClassSubnet {
 }
 
 /**
- * Fields that are copied into the Gateway of each claim. If omitted, claims have no Gateway.
+ * Settings for the NAT gateway that the controller creates for each VpcClaim. If omitted, VpcClaims get no Gateway.
  */
 export interface VpcClassGateway {
   /**
-   * The outside of each Gateway.
+   * How each VpcClaim's Gateway connects to the outside.
    */
   readonly external: VpcClassExternal;
   /**
-   * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
   /**
-   * Rates for the traffic with the outside. The default is no limit.
+   * Rate limits for traffic to and from external networks. The default is no limit.
    */
   readonly qos?: OutsideQoS;
 }
 
 /**
- * The outside of each Gateway.
+ * How each VpcClaim's Gateway connects to the outside.
  */
 export interface VpcClassExternal {
   /**
@@ -1316,67 +1316,67 @@ export interface VpcClassExternal {
    */
   readonly subnet?: string;
   /**
-   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
    */
   readonly nodeAddress?: boolean;
 }
 
 /**
- * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network.
+ * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
  */
 export interface GatewayPlacement {
   /**
-   * Selects nodes by their labels. The default is all.
+   * Selects the candidate nodes by their labels. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The number of nodes that can carry the traffic, the active one included. Default: 2.
+   * The number of nodes that run the Gateway. One of them is active, and the others are standbys. Default: 2.
    */
   readonly replicas: number;
   /**
-   * The preferred nodes, the most preferred first.
+   * The nodes to use if possible, in order of preference.
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * Always: the Gateway moves to a more preferred node as soon as that qualifies; Never: it stays on its node until that fails, is cordoned or no longer qualifies. The default is Always.
+   * With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
 
 /**
- * Rates for the traffic with the outside. The default is no limit.
+ * Rate limits for traffic to and from external networks. The default is no limit.
  */
 export interface OutsideQoS {
   /**
-   * The limit for what comes from outside.
+   * The rate limit for incoming traffic from external networks.
    */
   readonly ingress?: OutsideRateLimit;
   /**
-   * The limit for what leaves.
+   * The rate limit for outgoing traffic to external networks.
    */
   readonly egress?: OutsideRateLimit;
 }
 
 /**
- * The limit for what comes from outside.
+ * The rate limit for incoming traffic from external networks.
  */
 export interface OutsideRateLimit {
   /**
-   * Bits per second.
+   * The maximum rate, in bits per second.
    */
   readonly rate: string;
   /**
-   * Bits that may pass at once. The default is half a second of the rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
 
 /**
- * What claims may send and receive through the nodes; absent means nothing, and removing a grant takes effect at once.
+ * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
  */
 export interface VpcClassGrants {
   /**
-   * Lets the Subnets of a claim use egress: Nodes.
+   * Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet.
    */
   readonly nodeEgress?: boolean;
   /**
@@ -1384,13 +1384,13 @@ export interface VpcClassGrants {
    */
   readonly exposedServices?: boolean;
   /**
-   * Lets a claim share Services of its namespace with these clients.
+   * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
    */
   readonly sharedServices?: VpcClassSharedServices;
 }
 
 /**
- * Lets a claim share Services of its namespace with these clients.
+ * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
  */
 export interface VpcClassSharedServices {
   /**
@@ -1404,7 +1404,7 @@ export interface VpcClassSharedServices {
  */
 export interface VpcClassStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -1412,11 +1412,11 @@ export interface VpcClassStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The number of granted claims.
+   * The number of VpcClaims that have received a network from this class.
    */
   readonly claims?: number;
   /**
-   * The ranges of the claims that were deleted last; they are given out after all others.
+   * The ranges of recently deleted VpcClaims. The controller reuses them only when no other range is free.
    */
   readonly released?: readonly string[];
 }
@@ -1426,27 +1426,27 @@ export interface VpcClassStatus {
  */
 export interface VpcClaimSpec {
   /**
-   * The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
-   * Routes to pods or machines that forward, such as a VPN.
+   * Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
    */
   readonly routes?: readonly VpcClaimRoute[];
   /**
-   * The VpcClaims to peer with. A peering works while both claims name each other.
+   * The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
-   * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
+   * The ranges and addresses that the controller has allocated to this VpcClaim. They are in the spec so that backups include them. If you write values here yourself, the controller treats them as a request for these ranges and addresses.
    */
   readonly allocated?: VpcClaimAllocated;
   /**
-   * Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+   * The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
    */
   readonly exposedServices?: readonly string[];
   /**
-   * Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+   * The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -1456,15 +1456,15 @@ export interface VpcClaimSpec {
  */
 export interface VpcClaimSubnet {
   /**
-   * The Subnet gets the name NAMESPACE--CLAIM--NAME.
+   * A short name for the Subnet. The Subnet object is named NAMESPACE--CLAIM--NAME, from the VpcClaim's namespace, the VpcClaim's name and this name.
    */
   readonly name: string;
   /**
-   * The pods that get eth0 here. If omitted, only IPs and NetworkAttachments use the Subnet.
+   * Selects the pods whose eth0 gets an address of this Subnet. If omitted, a pod uses the Subnet only if an IP object or a NetworkAttachment names the Subnet.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * Of several Subnets that select a pod, the one with the smallest number gets it. The default is 500.
+   * If several Subnets select a pod, the pod gets the Subnet with the smallest priority. The default is 500.
    */
   readonly priority?: number;
   /**
@@ -1476,11 +1476,11 @@ export interface VpcClaimSubnet {
    */
   readonly cidrs?: readonly string[];
   /**
-   * Gateway: pods leave through the claim's Gateway; Nodes: pods leave with the address of their own node, if the class grants nodeEgress; None: nothing leaves, and no floating address leads here; absent means that pods leave only by a floating address, or by their node in a shared Vpc.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
-   * The other Subnets of the claim that may open connections into this one. The default is no restriction inside the claim.
+   * The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
    */
   readonly allowFrom?: readonly string[];
 }
@@ -1494,11 +1494,11 @@ export interface VpcClaimRoute {
    */
   readonly name: string;
   /**
-   * The network behind the next hops.
+   * The destination range of the route.
    */
   readonly destination: string;
   /**
-   * The routers that the packets go to.
+   * The addresses of the pods or virtual machines that forward the route's packets.
    */
   readonly nextHops: readonly string[];
 }
@@ -1508,33 +1508,33 @@ export interface VpcClaimRoute {
  */
 export interface VpcClaimPeer {
   /**
-   * Its namespace.
+   * The namespace of the other VpcClaim.
    */
   readonly namespace: string;
   /**
-   * Its name.
+   * The name of the other VpcClaim.
    */
   readonly name: string;
   /**
-   * The metadata.uid of the peer. If omitted, the peer is the first VpcClaim with this name that the controller sees.
+   * The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
    */
   readonly uid?: string;
 }
 
 /**
- * The ranges and addresses that the controller has allocated. They are in the spec so that backups include them. Values that you write here count as a request.
+ * The ranges and addresses that the controller has allocated to this VpcClaim. They are in the spec so that backups include them. If you write values here yourself, the controller treats them as a request for these ranges and addresses.
  */
 export interface VpcClaimAllocated {
   /**
-   * The ranges of each Subnet.
+   * The address ranges that are allocated to each Subnet of the VpcClaim.
    */
   readonly subnets?: readonly VpcClaimRanges[];
   /**
-   * The Gateway's addresses; a new Gateway gets them if they are free.
+   * The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
    */
   readonly addresses?: readonly string[];
   /**
-   * The identities to which consent was given.
+   * The VpcClaims with which this VpcClaim has agreed to peer, each with its uid.
    */
   readonly peers?: readonly VpcClaimPeer[];
 }
@@ -1544,15 +1544,15 @@ export interface VpcClaimAllocated {
  */
 export interface VpcClaimRanges {
   /**
-   * The name of the entry in subnets.
+   * The Subnet's short name, as in spec.subnets.
    */
   readonly name: string;
   /**
-   * One range of each family.
+   * The Subnet's ranges, at most one for IPv4 and one for IPv6.
    */
   readonly cidrs: readonly string[];
   /**
-   * The router's address in each range. The default is the first one.
+   * The address of the pods' default gateway in each range. The default is the first address of the range.
    */
   readonly gateways?: readonly string[];
 }
@@ -1562,7 +1562,7 @@ export interface VpcClaimRanges {
  */
 export interface VpcClaimStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -1570,41 +1570,41 @@ export interface VpcClaimStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * The claims to which this claim has given its consent, each with its uid. This copy of spec.allocated.peers survives kubectl replace.
+   * The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. This is a copy of spec.allocated.peers, because kubectl replace would erase that field.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
-   * The VpcClass.
+   * The VpcClass that provides the ranges and limits for this VpcClaim.
    */
   readonly class?: string;
   /**
-   * The name of the Vpc.
+   * The name of the Vpc that contains this VpcClaim's Subnets.
    */
   readonly vpc?: string;
   /**
-   * The Subnets of the namespace and its limit, for kubectl get.
+   * The number of Subnets that the namespace has claimed, and its quota of Subnets, as kubectl get shows them.
    */
   readonly subnetsUsed?: string;
   /**
-   * The first range and the number of the others, for kubectl get.
+   * A summary of the VpcClaim's address ranges for kubectl get: the first range, and how many more there are.
    */
   readonly ranges?: string;
   /**
-   * The Subnets.
+   * The Subnets that the controller has created for this VpcClaim.
    */
   readonly subnets?: readonly VpcClaimSubnetStatus[];
   /**
-   * The External Subnet for floating addresses.
+   * The External Subnet from which the team can request floating IPs.
    */
   readonly externalSubnet?: string;
   /**
-   * The addresses with which pods leave.
+   * The source addresses that external hosts see when the VpcClaim's pods connect to them.
    */
   readonly addresses?: readonly string[];
   /**
@@ -1612,7 +1612,7 @@ export interface VpcClaimStatus {
    */
   readonly limits?: VpcClassLimits;
   /**
-   * What was accepted last; it stays in force while an edit is refused.
+   * The last version of the spec that the controller accepted. If the controller rejects a later edit, this version stays in effect.
    */
   readonly granted?: VpcClaimGrant;
 }
@@ -1622,19 +1622,19 @@ export interface VpcClaimStatus {
  */
 export interface VpcClaimSubnetStatus {
   /**
-   * The name of the entry.
+   * The Subnet's short name, as in spec.subnets.
    */
   readonly name: string;
   /**
-   * The name for IPs and NetworkAttachments.
+   * The full name of the Subnet object. Use this name in IP objects and NetworkAttachments.
    */
   readonly subnet: string;
   /**
-   * Its ranges.
+   * The Subnet's address ranges.
    */
   readonly cidrs: readonly string[];
   /**
-   * The router's addresses.
+   * The addresses of the pods' default gateway in this Subnet.
    */
   readonly gateways?: readonly string[];
   /**
@@ -1648,35 +1648,35 @@ export interface VpcClaimSubnetStatus {
 }
 
 /**
- * What was accepted last; it stays in force while an edit is refused.
+ * The last version of the spec that the controller accepted. If the controller rejects a later edit, this version stays in effect.
  */
 export interface VpcClaimGrant {
   /**
-   * The VpcClass.
+   * The VpcClass that provides the ranges and limits for this VpcClaim.
    */
   readonly class: string;
   /**
-   * The ranges of each Subnet.
+   * The address ranges that are allocated to each Subnet of the VpcClaim.
    */
   readonly ranges: readonly VpcClaimRanges[];
   /**
-   * The Subnets of the claim. The default is one Subnet named pods, which selects all pods and uses the egress path that the VpcClass offers.
+   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
-   * Routes to pods or machines that forward, such as a VPN.
+   * Static routes whose next hop is a pod or virtual machine that forwards traffic, such as a VPN gateway.
    */
   readonly routes?: readonly VpcClaimRoute[];
   /**
-   * The VpcClaims to peer with. A peering works while both claims name each other.
+   * The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
-   * Names of Services in this namespace that answer at their NodePorts, if the class grants exposedServices.
+   * The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
    */
   readonly exposedServices?: readonly string[];
   /**
-   * Names of Services in this namespace that the clients in grants.sharedServices of the class can use.
+   * The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -1694,7 +1694,7 @@ export interface IPSpec {
    */
   readonly interface: string;
   /**
-   * Makes this a floating address of an External Subnet: a Gateway translates between it and the target's own address, in both directions.
+   * Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
    */
   readonly floating?: boolean;
   /**
@@ -1706,7 +1706,7 @@ export interface IPSpec {
    */
   readonly addresses?: readonly string[];
   /**
-   * The MAC address; absent means that the controller chooses one. Only that of a virtual machine can be changed.
+   * The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
    */
   readonly mac?: string;
   /**
@@ -1722,11 +1722,11 @@ export interface IPSpec {
    */
   readonly node?: string;
   /**
-   * How the pod gets this interface; only the controller writes it.
+   * The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
    */
   readonly attachment?: IPAttachment;
   /**
-   * Rates for the traffic of a floating address with the outside. The default is no limit.
+   * Rate limits for the external traffic of a floating IP. The default is no limit.
    */
   readonly qos?: OutsideQoS;
 }
@@ -1746,7 +1746,7 @@ export interface IPVirtual {
  */
 export interface IPTarget {
   /**
-   * The kind of the target. Use IP to point a floating IP at a virtual IP. Only the controller may write Service, Gateway and Subnet.
+   * The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
@@ -1760,7 +1760,7 @@ export interface IPTarget {
 }
 
 /**
- * How the pod gets this interface; only the controller writes it.
+ * The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
  */
 export interface IPAttachment {
   /**
@@ -1768,7 +1768,7 @@ export interface IPAttachment {
    */
   readonly name?: string;
   /**
-   * On the IP of eth0: the additional interfaces that the pod gets together with it.
+   * The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
    */
   readonly interfaces?: readonly string[];
   /**
@@ -1776,7 +1776,7 @@ export interface IPAttachment {
    */
   readonly routes?: readonly PodRoute[];
   /**
-   * What the interface is instead of a virtual Ethernet pair.
+   * The device that backs the pod's interface, if it is not the usual veth pair.
    */
   readonly device?: PodDevice;
 }
@@ -1796,11 +1796,11 @@ export interface PodRoute {
 }
 
 /**
- * What the interface is instead of a virtual Ethernet pair.
+ * The device that backs the pod's interface, if it is not the usual veth pair.
  */
 export interface PodDevice {
   /**
-   * A virtual function of a NIC (SR-IOV) that a device plugin gives the pod, by the name of the resource that a container requests, for example vendor.com/vf.
+   * Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
    */
   readonly resource?: string;
   /**
@@ -1824,7 +1824,7 @@ export interface PodVhostUser {
  */
 export interface IPStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -1832,7 +1832,7 @@ export interface IPStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -1866,7 +1866,7 @@ export interface IPStatus {
    */
   readonly pod?: string;
   /**
-   * Where the running virtual machine is moving to; absent while it does not move.
+   * The destination of the virtual machine's live migration. The field is absent while no migration runs.
    */
   readonly migration?: IPMigration;
   /**
@@ -1874,23 +1874,23 @@ export interface IPStatus {
    */
   readonly port?: string;
   /**
-   * The Gateway that answers for this address, if it is a floating one or Services use it, or through which a pod with a floating address answers.
+   * For a floating IP or a LoadBalancer address, the Gateway that receives the address's traffic. In the IP object of a pod that has a floating IP, the Gateway through which the pod's replies leave.
    */
   readonly gateway?: string;
   /**
-   * The Vpc into which this floating address leads.
+   * For a floating IP, the Vpc of the target pod.
    */
   readonly vpc?: string;
   /**
-   * Who announced each address of a virtual IP last; an address that no selected pod holds is absent.
+   * For a virtual IP, the pod that most recently claimed each address by ARP or neighbour discovery. An address that no selected pod holds is not listed.
    */
   readonly holders?: readonly IPHolder[];
   /**
-   * The pod's node, if it translates this floating address in place of the Gateway's active node.
+   * The node of the target pod, if that node performs the NAT for this floating IP instead of the Gateway's active node.
    */
   readonly translatedOn?: string;
   /**
-   * The Egresses that apply to this address, in the order in which they apply; at most the first 64.
+   * The Egress objects that apply to outgoing traffic from this address, in order of precedence. At most 64 are listed.
    */
   readonly egresses?: readonly string[];
   /**
@@ -1898,21 +1898,21 @@ export interface IPStatus {
    */
   readonly translatedTo?: readonly string[];
   /**
-   * How the pod gets this interface; only the controller writes it.
+   * The settings that this interface got from a NetworkAttachment. Only the controller writes this field.
    */
   readonly attachment?: IPAttachment;
 }
 
 /**
- * Where the running virtual machine is moving to; absent while it does not move.
+ * The destination of the virtual machine's live migration. The field is absent while no migration runs.
  */
 export interface IPMigration {
   /**
-   * The node.
+   * The node to which the virtual machine is migrating.
    */
   readonly node: string;
   /**
-   * The pod that takes the machine over.
+   * The pod that will run the virtual machine after the migration.
    */
   readonly pod: string;
 }
@@ -1922,15 +1922,15 @@ export interface IPMigration {
  */
 export interface IPHolder {
   /**
-   * The address.
+   * One address of the virtual IP.
    */
   readonly address: string;
   /**
-   * The pod, or the one that runs the virtual machine.
+   * The pod that holds the address, or the pod of the virtual machine that holds it.
    */
   readonly pod: string;
   /**
-   * Its node.
+   * The node of the pod that holds the address.
    */
   readonly node: string;
 }
@@ -1944,11 +1944,11 @@ export interface GatewaySpec {
    */
   readonly vpc: string;
   /**
-   * The order among the Gateways that a Subnet names: the smaller number wins, equal ones share the flows. Default: 500.
+   * If a Subnet names several Gateways, its traffic uses the ready Gateway with the smallest priority. Gateways with the same priority share the traffic. Default: 500.
    */
   readonly priority: number;
   /**
-   * The External Subnet, and the addresses of the Gateway in it.
+   * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
    */
   readonly external: GatewayExternal;
   /**
@@ -1956,7 +1956,7 @@ export interface GatewaySpec {
    */
   readonly floatingAddresses: 'Centralized' | 'Distributed';
   /**
-   * Which nodes may carry the traffic; they must also be Ready, allow gateways and be connected to the physical network. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
   /**
@@ -1966,7 +1966,7 @@ export interface GatewaySpec {
 }
 
 /**
- * The External Subnet, and the addresses of the Gateway in it.
+ * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
  */
 export interface GatewayExternal {
   /**
@@ -1974,7 +1974,7 @@ export interface GatewayExternal {
    */
   readonly subnet?: string;
   /**
-   * The Gateway's external addresses. The first address of each family is the router's own address, and the default for SNAT. If you omit a family that the External Subnet has, an address of that family is allocated.
+   * The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
    */
   readonly addresses?: readonly string[];
   /**
@@ -1982,11 +1982,11 @@ export interface GatewayExternal {
    */
   readonly nextHops?: readonly string[];
   /**
-   * Whether the Gateway monitors these routers with BFD and avoids one that does not answer; they must have BFD sessions with the first address of the Gateway. Default: "Disabled".
+   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address. Default: "Disabled".
    */
   readonly bfd: 'Enabled' | 'Disabled';
   /**
-   * Instead of subnet: traffic leaves with the address of the Gateway's active node, so no physical network is needed.
+   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
    */
   readonly nodeAddress?: boolean;
 }
@@ -1996,7 +1996,7 @@ export interface GatewayExternal {
  */
 export interface GatewayStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2004,13 +2004,13 @@ export interface GatewayStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * Its addresses, the router's first; with external.nodeAddress, the InternalIPs of the active node.
+   * The Gateway's external addresses, beginning with the default addresses for SNAT. With external.nodeAddress, these are the InternalIPs of the active node.
    */
   readonly addresses?: readonly string[];
   /**
@@ -2018,7 +2018,7 @@ export interface GatewayStatus {
    */
   readonly activeNode?: string;
   /**
-   * The permanent number of the link to the router of its Vpc, from which the addresses of that link follow.
+   * An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
    */
   readonly link?: number;
   /**
@@ -2026,11 +2026,11 @@ export interface GatewayStatus {
    */
   readonly standby?: number;
   /**
-   * How many Subnets leave through it.
+   * How many Subnets send their outgoing traffic through this Gateway.
    */
   readonly subnets?: number;
   /**
-   * The nodes on which it is placed, and those that are selected but cannot carry it.
+   * The Gateway's active and standby nodes, and the selected nodes that are unable to run the Gateway.
    */
   readonly nodes?: readonly GatewayNode[];
 }
@@ -2040,11 +2040,11 @@ export interface GatewayStatus {
  */
 export interface GatewayNode {
   /**
-   * The node.
+   * The name of the node.
    */
   readonly name: string;
   /**
-   * Active: carries the traffic; Standby: ready to take over; Down: cannot carry it.
+   * An Active node carries the Gateway's traffic, a Standby node is ready to take over, and a Down node is unable to carry the traffic.
    */
   readonly state: 'Active' | 'Standby' | 'Down';
   /**
@@ -2074,15 +2074,15 @@ export interface EgressSpec {
    */
   readonly destinations?: readonly string[];
   /**
-   * The Gateways, which must all belong to one Vpc. The Egress applies only to pods of that Vpc. The ready Gateways with the smallest priority share the traffic.
+   * The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
    */
   readonly gateways: readonly string[];
   /**
-   * Whether packets leave with an address of the Gateway; with Disabled they keep the pod's own address, to which hosts outside can then connect. Default: "Enabled".
+   * Whether the Gateway replaces the pods' source address with its own address. With Disabled, packets keep the pod's address, and external hosts can connect to that address. Default: "Enabled".
    */
   readonly snat: 'Enabled' | 'Disabled';
   /**
-   * A LoadBalancer Service that one of the Gateways serves. The pods leave with its external addresses, and follow them when they change.
+   * A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
    */
   readonly snatService?: ServiceName;
   /**
@@ -2096,7 +2096,7 @@ export interface EgressSpec {
  */
 export interface EgressStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2104,13 +2104,13 @@ export interface EgressStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * The Vpc whose pods leave through the Gateways; absent until a Gateway has carried the traffic for the first time.
+   * The Vpc of the Egress's Gateways and pods. The field is absent until a Gateway has carried the Egress's traffic for the first time.
    */
   readonly vpc?: string;
   /**
@@ -2118,7 +2118,7 @@ export interface EgressStatus {
    */
   readonly gateways?: readonly string[];
   /**
-   * The source addresses.
+   * The source addresses that external hosts see for the selected pods.
    */
   readonly addresses?: readonly string[];
   /**
@@ -2136,7 +2136,7 @@ export interface EgressPods {
    */
   readonly selected?: number;
   /**
-   * The number of selected pods that leave by another path, for example because another Egress has a smaller priority.
+   * The number of selected pods for which another setting overrides this Egress, such as an Egress with a smaller priority.
    */
   readonly shadowed?: number;
 }
@@ -2146,11 +2146,11 @@ export interface EgressPods {
  */
 export interface NetworkAttachmentSpec {
   /**
-   * The pods of this namespace, by their labels; {} selects all.
+   * Selects the pods of this namespace that get the interface. {} selects all pods.
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1. With eth0, the NetworkAttachment only chooses the device of the pod's first interface.
+   * The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
    */
   readonly interface: string;
   /**
@@ -2158,11 +2158,11 @@ export interface NetworkAttachmentSpec {
    */
   readonly subnet?: string;
   /**
-   * The order among NetworkAttachments that give a pod the same interface: the smaller number wins. Default: 500.
+   * If several NetworkAttachments give a pod an interface with the same name, the one with the smallest priority applies. Default: 500.
    */
   readonly priority: number;
   /**
-   * WithPod: the pod has the interface from the start; OnRequest: it gets the interface through Multus, for which the controller writes a NetworkAttachmentDefinition of the same name. Default: "WithPod".
+   * When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose. Default: "WithPod".
    */
   readonly provision: 'WithPod' | 'OnRequest';
   /**
@@ -2170,7 +2170,7 @@ export interface NetworkAttachmentSpec {
    */
   readonly routes?: readonly PodRoute[];
   /**
-   * Services of this namespace, without a selector, whose endpoints are this interface of the pods; the controller writes their EndpointSlices.
+   * Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
    */
   readonly services?: readonly string[];
   /**
@@ -2184,7 +2184,7 @@ export interface NetworkAttachmentSpec {
  */
 export interface NetworkAttachmentStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2192,7 +2192,7 @@ export interface NetworkAttachmentStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * When the controller saw the last edit of the spec. Pods that started just before this time count as deployed together with the edit.
+   * When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
    */
   readonly editedAt?: string;
   /**
@@ -2206,15 +2206,15 @@ export interface NetworkAttachmentStatus {
  */
 export interface NetworkAttachmentPods {
   /**
-   * Pods that have the interface.
+   * The number of pods that have the interface.
    */
   readonly attached?: number;
   /**
-   * Running pods without the interface, because they are older than this object; recreate them to add it.
+   * The number of running pods that lack the interface, because they started before this NetworkAttachment existed. Recreate these pods to add the interface.
    */
   readonly pending?: number;
   /**
-   * Pods that get this interface from another NetworkAttachment.
+   * The number of selected pods that get an interface of this name from another NetworkAttachment instead.
    */
   readonly shadowed?: number;
 }
@@ -2224,7 +2224,7 @@ export interface NetworkAttachmentPods {
  */
 export interface QoSPolicySpec {
   /**
-   * The pods of this namespace, by their labels; {} selects all.
+   * Selects the pods of this namespace to which the limits apply. {} selects all pods.
    */
   readonly podSelector: LabelSelector;
   /**
@@ -2240,7 +2240,7 @@ export interface QoSPolicySpec {
    */
   readonly egress?: QoSPolicyEgress;
   /**
-   * Limits and marks for part of the traffic, which then does not count against ingress and egress; the first matching rule applies.
+   * Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
    */
   readonly rules?: readonly QoSPolicyRule[];
 }
@@ -2254,7 +2254,7 @@ export interface QoSPolicyIngress {
    */
   readonly rate: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
 }
@@ -2268,7 +2268,7 @@ export interface QoSPolicyEgress {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
   /**
@@ -2290,7 +2290,7 @@ export interface QoSPolicyRule {
    */
   readonly direction: 'Ingress' | 'Egress';
   /**
-   * The peers' ranges. The default is every peer.
+   * The remote address ranges that the rule matches. The default is all addresses.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -2302,15 +2302,15 @@ export interface QoSPolicyRule {
    */
   readonly rate?: string;
   /**
-   * The burst size in bits. The default is half a second at the full rate.
+   * The number of bits that may pass in one burst. The default is the amount that the rate allows in half a second.
    */
   readonly burst?: string;
   /**
-   * No limit except the Subnet's.
+   * Exempts the matching traffic from this QoSPolicy's limits. A limit in the Subnet's spec.qos still applies.
    */
   readonly unlimited?: boolean;
   /**
-   * The DSCP value that packets get; Egress only.
+   * The DSCP value to set in matching packets. It is allowed only with the direction Egress.
    */
   readonly dscp?: number;
 }
@@ -2320,7 +2320,7 @@ export interface QoSPolicyRule {
  */
 export interface QoSPolicyStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2328,21 +2328,21 @@ export interface QoSPolicyStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The pods that it selects.
+   * Counts of the pods that this QoSPolicy selects.
    */
   readonly pods?: QoSPolicyPods;
 }
 
 /**
- * The pods that it selects.
+ * Counts of the pods that this QoSPolicy selects.
  */
 export interface QoSPolicyPods {
   /**
-   * How many pods it selects.
+   * The number of pods that this QoSPolicy selects.
    */
   readonly selected?: number;
   /**
-   * How many of them another policy of the same priority governs.
+   * The number of selected pods to which another QoSPolicy with the same priority applies instead.
    */
   readonly shadowed?: number;
 }
@@ -2352,7 +2352,7 @@ export interface QoSPolicyPods {
  */
 export interface SecurityGroupSpec {
   /**
-   * Selects pods of this namespace; an empty selector selects all, absent means none.
+   * Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -2360,15 +2360,15 @@ export interface SecurityGroupSpec {
    */
   readonly interfaces?: readonly string[];
   /**
-   * Selects IPs of this namespace by the labels of the IP objects, for example those of virtual machines. The default is none.
+   * Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
    */
   readonly ipSelector?: LabelSelector;
   /**
-   * The connections that members accept. The default is none.
+   * The connections that the group's members accept. If omitted, the group allows no incoming connections.
    */
   readonly ingress?: readonly SecurityGroupRule[];
   /**
-   * The connections that members may open: an empty list allows none, absent means that the group does not limit them.
+   * The connections that the group's members may open. An empty list allows none. If omitted, the group does not restrict outgoing connections.
    */
   readonly egress?: readonly SecurityGroupRule[];
 }
@@ -2382,7 +2382,7 @@ export interface SecurityGroupRule {
    */
   readonly name: string;
   /**
-   * The other ends of the connections. The default is everybody.
+   * The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
    */
   readonly peers?: readonly SecurityGroupPeer[];
   /**
@@ -2396,7 +2396,7 @@ export interface SecurityGroupRule {
  */
 export interface SecurityGroupPeer {
   /**
-   * The name of a SecurityGroup, whose members are the peers, if they are in the same Vpc or in a peered one.
+   * The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
    */
   readonly group?: string;
   /**
@@ -2432,7 +2432,7 @@ export interface SecurityGroupPort {
  */
 export interface SecurityGroupStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2440,7 +2440,7 @@ export interface SecurityGroupStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -2456,15 +2456,15 @@ export interface SecurityGroupStatus {
  */
 export interface MirrorSessionSpec {
   /**
-   * The pods of this namespace, by their labels; {} selects all.
+   * Selects the pods of this namespace whose traffic is copied. {} selects all pods.
    */
   readonly podSelector: LabelSelector;
   /**
-   * The direction of the copied packets, seen from the pods: Ingress is what they receive. Default: "Both".
+   * Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send. Default: "Both".
    */
   readonly direction: 'Ingress' | 'Egress' | 'Both';
   /**
-   * Where the copies go: exactly one of its fields.
+   * The destination of the copied packets. Set exactly one of its fields.
    */
   readonly sink: MirrorSessionSink;
   /**
@@ -2474,39 +2474,39 @@ export interface MirrorSessionSpec {
 }
 
 /**
- * Where the copies go: exactly one of its fields.
+ * The destination of the copied packets. Set exactly one of its fields.
  */
 export interface MirrorSessionSink {
   /**
-   * An interface on the pods' nodes, which tcpdump shows; needs spec.mirroring.nodeInterfaces of the NetworkConfig.
+   * Sends the copies to an interface on each pod's node, where you can capture them with tcpdump. The NetworkConfig must permit this in spec.mirroring.nodeInterfaces.
    */
   readonly nodeInterface?: MirrorSessionNodeInterface;
   /**
-   * A pod of this namespace.
+   * Sends the copies to a pod of this namespace.
    */
   readonly pod?: MirrorSessionPod;
   /**
-   * A collector that takes GRE; needs spec.mirroring.collectors of the NetworkConfig.
+   * Sends the copies to a collector through a GRE tunnel. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
    */
   readonly gre?: MirrorSessionGre;
   /**
-   * A collector that takes ERSPAN; needs spec.mirroring.collectors of the NetworkConfig.
+   * Sends the copies to a collector by ERSPAN. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
    */
   readonly erspan?: MirrorSessionErspan;
 }
 
 /**
- * An interface on the pods' nodes, which tcpdump shows; needs spec.mirroring.nodeInterfaces of the NetworkConfig.
+ * Sends the copies to an interface on each pod's node, where you can capture them with tcpdump. The NetworkConfig must permit this in spec.mirroring.nodeInterfaces.
  */
 export interface MirrorSessionNodeInterface {
   /**
-   * The interface's name, which no other session has. Default: "mirror0".
+   * The name of the interface, which no other MirrorSession may use. Default: "mirror0".
    */
   readonly name: string;
 }
 
 /**
- * A pod of this namespace.
+ * Sends the copies to a pod of this namespace.
  */
 export interface MirrorSessionPod {
   /**
@@ -2516,7 +2516,7 @@ export interface MirrorSessionPod {
 }
 
 /**
- * A collector that takes GRE; needs spec.mirroring.collectors of the NetworkConfig.
+ * Sends the copies to a collector through a GRE tunnel. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
  */
 export interface MirrorSessionGre {
   /**
@@ -2530,7 +2530,7 @@ export interface MirrorSessionGre {
 }
 
 /**
- * A collector that takes ERSPAN; needs spec.mirroring.collectors of the NetworkConfig.
+ * Sends the copies to a collector by ERSPAN. The NetworkConfig must permit the collector's address in spec.mirroring.collectors.
  */
 export interface MirrorSessionErspan {
   /**
@@ -2538,7 +2538,7 @@ export interface MirrorSessionErspan {
    */
   readonly remote: string;
   /**
-   * The ERSPAN session, which the collector sees; sessions to one collector need different ones. Default: 1.
+   * The ERSPAN session ID that the collector sees. MirrorSessions that send to the same collector need different IDs. Default: 1.
    */
   readonly index: number;
 }
@@ -2548,7 +2548,7 @@ export interface MirrorSessionErspan {
  */
 export interface MirrorSessionStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2556,29 +2556,29 @@ export interface MirrorSessionStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * When it began.
+   * When the MirrorSession began.
    */
   readonly startedAt?: string;
   /**
-   * When it ends.
+   * When the MirrorSession ends.
    */
   readonly expiresAt?: string;
   /**
-   * How many pods it mirrors.
+   * The number of pods whose traffic is copied.
    */
   readonly pods?: number;
   /**
-   * The nodes of these pods, the first 16.
+   * The nodes on which the mirrored pods run, at most 16.
    */
   readonly nodes?: readonly string[];
   /**
-   * How many nodes these pods are on.
+   * The number of nodes on which the mirrored pods run.
    */
   readonly nodeCount?: number;
   /**
@@ -2586,25 +2586,25 @@ export interface MirrorSessionStatus {
    */
   readonly sink?: string;
   /**
-   * What copies the packets; absent while nothing is copied.
+   * The mechanism that copies the packets. The field is absent while nothing is copied.
    */
   readonly mechanism?: 'OpenVSwitch';
   /**
-   * How the nodes send copies to the node of the sink pod.
+   * The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
    */
   readonly relay?: MirrorSessionRelay;
 }
 
 /**
- * How the nodes send copies to the node of the sink pod.
+ * The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
  */
 export interface MirrorSessionRelay {
   /**
-   * The node of the sink pod.
+   * The node of the pod that receives the copies.
    */
   readonly node: string;
   /**
-   * The address of that node's tunnels.
+   * The tunnel address of the node that receives the copies.
    */
   readonly address?: string;
   /**
@@ -2618,7 +2618,7 @@ export interface MirrorSessionRelay {
  */
 export interface LoadBalancerIPPoolSpec {
   /**
-   * The External Subnet that the addresses come from; a Gateway of the Service's Vpc on this Subnet serves them.
+   * The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
    */
   readonly subnet?: string;
   /**
@@ -2626,15 +2626,15 @@ export interface LoadBalancerIPPoolSpec {
    */
   readonly cidrs?: readonly string[];
   /**
-   * Single addresses, or the first and last of a range.
+   * The pool's addresses, each written as a single address or as a range FIRST-LAST.
    */
   readonly ranges?: readonly string[];
   /**
-   * The Services that may have an address from here, by their labels. The default is all.
+   * Selects the Services that may get an address from this pool. The default is all Services.
    */
   readonly serviceSelector?: LabelSelector;
   /**
-   * The namespaces whose Services may have an address from here, by their labels. The default is all.
+   * Selects the namespaces whose Services may get an address from this pool. The default is all namespaces.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
@@ -2642,13 +2642,13 @@ export interface LoadBalancerIPPoolSpec {
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * What one namespace may take from cidrs and ranges. The default is no limit.
+   * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimits;
 }
 
 /**
- * What one namespace may take from cidrs and ranges. The default is no limit.
+ * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimits {
   /**
@@ -2662,7 +2662,7 @@ export interface LoadBalancerIPPoolLimits {
  */
 export interface LoadBalancerIPPoolStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2678,7 +2678,7 @@ export interface LoadBalancerIPPoolStatus {
    */
   readonly ipv6?: AddressUsage;
   /**
-   * The networks and ranges from which Services get addresses; they stay while an edit of the spec is refused.
+   * The ranges from which Services currently get addresses. If the controller rejects an edit of the spec, the previous ranges stay in effect.
    */
   readonly ranges?: readonly string[];
 }
@@ -2688,11 +2688,11 @@ export interface LoadBalancerIPPoolStatus {
  */
 export interface ProviderNetworkSpec {
   /**
-   * Routers have static routes to the active nodes of routed Gateways, so these are Ready without a BGPPeer.
+   * Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
    */
   readonly staticRoutes?: boolean;
   /**
-   * The nodes' NICs in this network: the first entry that selects a node applies, and a node that no entry selects is not connected.
+   * The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
    */
   readonly uplinks: readonly ProviderNetworkUplink[];
   /**
@@ -2706,19 +2706,19 @@ export interface ProviderNetworkSpec {
  */
 export interface ProviderNetworkUplink {
   /**
-   * The nodes, by their labels. The default is all.
+   * Selects the nodes that use this entry. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The NIC.
+   * The node's NIC that is connected to the physical network.
    */
   readonly interface?: string;
   /**
-   * Gateways use the node's own routing instead of a NIC, and a BGPPeer announces their addresses.
+   * If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
    */
   readonly routed?: boolean;
   /**
-   * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
    */
   readonly shared?: boolean;
 }
@@ -2728,7 +2728,7 @@ export interface ProviderNetworkUplink {
  */
 export interface ProviderNetworkStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2740,7 +2740,7 @@ export interface ProviderNetworkStatus {
    */
   readonly nodes?: ProviderNetworkNodes;
   /**
-   * Nodes that are selected and not connected.
+   * The nodes that should be connected to the physical network, but are not.
    */
   readonly failing?: readonly ProviderNetworkFailure[];
 }
@@ -2750,11 +2750,11 @@ export interface ProviderNetworkStatus {
  */
 export interface ProviderNetworkNodes {
   /**
-   * Nodes that are selected.
+   * The number of nodes that should be connected to the physical network.
    */
   readonly total?: number;
   /**
-   * Nodes whose bridge and NIC are in place.
+   * The number of nodes that are connected to the physical network.
    */
   readonly ready?: number;
 }
@@ -2764,11 +2764,11 @@ export interface ProviderNetworkNodes {
  */
 export interface ProviderNetworkFailure {
   /**
-   * The node.
+   * The name of the node.
    */
   readonly node: string;
   /**
-   * The state that the NodeNetwork shows.
+   * Why the node is not connected, as its NodeNetwork reports in status.providerNetworks.
    */
   readonly reason?: string;
 }
@@ -2778,11 +2778,11 @@ export interface ProviderNetworkFailure {
  */
 export interface BGPPeerSpec {
   /**
-   * The nodes, by their labels. The default is all.
+   * Selects the nodes that open BGP sessions. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * The AS number of the nodes, unless a NodeNetwork has its own.
+   * The AS number of the nodes. A node's NodeNetwork can override it with spec.bgp.localASN.
    */
   readonly localASN: number;
   /**
@@ -2790,7 +2790,7 @@ export interface BGPPeerSpec {
    */
   readonly routers: readonly BGPRouter[];
   /**
-   * The key of the Secret bgp-passwords in subnetes-system that holds the sessions' password (TCP MD5). The default is none.
+   * The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
    */
   readonly passwordKey?: string;
   /**
@@ -2802,7 +2802,7 @@ export interface BGPPeerSpec {
    */
   readonly holdSeconds: number;
   /**
-   * The prefixes that the nodes announce. A prefix gets the attributes of the first entry that covers it.
+   * The prefixes that the nodes announce. If several entries cover a prefix, the first entry sets its BGP attributes, such as communities.
    */
   readonly announce?: readonly BGPAnnouncement[];
   /**
@@ -2810,11 +2810,11 @@ export interface BGPPeerSpec {
    */
   readonly maxLearnt?: number;
   /**
-   * The nodes also accept the routes to exactly these networks, so 0.0.0.0/0 means only the default route.
+   * The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
    */
   readonly learnExactly?: readonly string[];
   /**
-   * The nodes accept routes inside these networks, for traffic that leaves their Vpcs. The default is none.
+   * The nodes accept BGP routes to destinations inside these networks, and use them for the pods' outgoing traffic. By default, the nodes accept no routes.
    */
   readonly learn?: readonly string[];
 }
@@ -2824,15 +2824,15 @@ export interface BGPPeerSpec {
  */
 export interface BGPRouter {
   /**
-   * The router's address; the session carries routes of this family.
+   * The router's address. The session carries only routes of the same address family, IPv4 or IPv6.
    */
   readonly address?: string;
   /**
-   * The node's NIC at whose other end the router is (BGP unnumbered); the session carries both families.
+   * The node's NIC that is connected directly to the router (BGP unnumbered). The session carries both IPv4 and IPv6 routes.
    */
   readonly interface?: string;
   /**
-   * The next hop of each node's own default route in this family.
+   * Makes each node open a session with its own default gateway of this address family.
    */
   readonly defaultGateway?: 'IPv4' | 'IPv6';
   /**
@@ -2840,7 +2840,7 @@ export interface BGPRouter {
    */
   readonly asn?: number;
   /**
-   * How many hops away the router may be. If omitted, it is a neighbour.
+   * How many hops away the router may be (multihop BGP). If omitted, the router must be directly connected.
    */
   readonly maxHops?: number;
 }
@@ -2850,15 +2850,15 @@ export interface BGPRouter {
  */
 export interface BGPAnnouncement {
   /**
-   * The addresses that Services have from this pool.
+   * Announces the addresses that Services have been assigned from this LoadBalancerIPPool.
    */
   readonly loadBalancerIPPool?: string;
   /**
-   * The ranges of this Subnet.
+   * Announces the address ranges of this Subnet.
    */
   readonly subnet?: string;
   /**
-   * The addresses in this network that another controller gave to Services of type LoadBalancer.
+   * Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
    */
   readonly cidr?: string;
   /**
@@ -2866,15 +2866,15 @@ export interface BGPAnnouncement {
    */
   readonly hostRoutes?: boolean;
   /**
-   * The communities of these routes.
+   * The BGP communities that the nodes attach to the routes of this entry.
    */
   readonly communities?: readonly string[];
   /**
-   * The local preference of these routes, which only iBGP routers get.
+   * The BGP local preference of this entry's routes. It is sent only to iBGP routers.
    */
   readonly localPreference?: number;
   /**
-   * How many more times the node's AS number stands in the path that eBGP routers get.
+   * How many extra times a node prepends its AS number to the AS path, which makes eBGP routers prefer other routes.
    */
   readonly prepend?: number;
 }
@@ -2884,7 +2884,7 @@ export interface BGPAnnouncement {
  */
 export interface BGPPeerStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -2892,7 +2892,7 @@ export interface BGPPeerStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The lists that kubectl get shows, as plain text. Programs should read the lists themselves.
+   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -2902,11 +2902,11 @@ export interface BGPPeerStatus {
    */
   readonly nodes?: number;
   /**
-   * How many sessions are established, of how many, for example 5/6.
+   * The number of established sessions and the total number of sessions, for example 5/6.
    */
   readonly sessions?: string;
   /**
-   * How many different prefixes the established sessions carry.
+   * How many different prefixes the nodes announce over established sessions.
    */
   readonly announced?: number;
   /**
@@ -2914,15 +2914,15 @@ export interface BGPPeerStatus {
    */
   readonly learnt?: number;
   /**
-   * The first of the prefixes that the nodes are to announce.
+   * The prefixes that the nodes should announce. A long list is truncated.
    */
   readonly prefixes?: readonly string[];
   /**
-   * The first of the sessions that have a problem.
+   * The BGP sessions that have a problem. A long list is truncated.
    */
   readonly failing?: readonly BGPPeerFailure[];
   /**
-   * The pools and Subnets of spec.announce that are in effect, which agents read.
+   * The LoadBalancerIPPools and Subnets from spec.announce that the controller has accepted. The Subnetes agents on the nodes read this list to learn what to announce.
    */
   readonly announcements?: readonly BGPAnnouncementStatus[];
 }
@@ -2932,19 +2932,19 @@ export interface BGPPeerStatus {
  */
 export interface BGPPeerFailure {
   /**
-   * The node.
+   * The node whose session has the problem.
    */
   readonly node: string;
   /**
-   * The router, as the spec names it.
+   * The router of the session, as it is written in spec.routers.
    */
   readonly router: string;
   /**
-   * The reason; absent while the node has not reported.
+   * Why the session does not work. The field is absent until the node has reported.
    */
   readonly reason?: string;
   /**
-   * Whether the node has lost its agent, and has a speaker that then makes its routes a last resort.
+   * True if the node's Subnetes agent is down, and the node's BGP speaker therefore lowers the preference of its routes so that routers choose other nodes.
    */
   readonly lastResort?: boolean;
 }
@@ -2954,31 +2954,31 @@ export interface BGPPeerFailure {
  */
 export interface BGPAnnouncementStatus {
   /**
-   * The pool.
+   * The name of the announced LoadBalancerIPPool.
    */
   readonly loadBalancerIPPool?: string;
   /**
-   * The Subnet.
+   * The name of the announced Subnet.
    */
   readonly subnet?: string;
   /**
-   * Its networks and ranges.
+   * The address ranges of the announced pool or Subnet.
    */
   readonly ranges: readonly string[];
   /**
-   * Nodes: the selected nodes announce it; Gateways: only a node on which a routed Gateway is active does.
+   * Which nodes announce these ranges. With Nodes, all nodes that the BGPPeer selects do. With Gateways, only the active node of a routed Gateway does.
    */
   readonly from: 'Nodes' | 'Gateways';
   /**
-   * The VNI of a Subnet that is stretched by EVPN.
+   * The VXLAN network identifier of the Subnet, if EVPN extends the Subnet into your data centre's network.
    */
   readonly vni?: number;
   /**
-   * The routed Gateways that carry a Subnet of pods.
+   * The routed Gateways through which the pods of the announced Subnet reach the outside.
    */
   readonly gateways?: readonly string[];
   /**
-   * The addresses of the Gateways that routers are to send to; absent means the node itself.
+   * The addresses of Gateways that the nodes announce as the BGP next hop. If absent, the announcing node is the next hop.
    */
   readonly nextHops?: readonly string[];
 }
@@ -2996,7 +2996,7 @@ export interface FlowExportSpec {
    */
   readonly collectors: readonly FlowExportCollector[];
   /**
-   * The nodes that export, by their labels. The default is all.
+   * Selects the nodes that export flow records. The default is all nodes.
    */
   readonly nodeSelector?: LabelSelector;
   /**
@@ -3004,11 +3004,11 @@ export interface FlowExportSpec {
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * Exports only the traffic of pods in these Vpcs. With the content Traffic, the nodes must then copy every packet of these pods. If omitted, the nodes export all traffic that they forward.
+   * Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly string[];
   /**
-   * The sampling rate: one of this many packets is sampled. The default is 400 for Traffic, and 1 for PolicyDecisions. Sampling every packet of Traffic is expensive.
+   * The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic.
    */
   readonly sampling?: number;
   /**
@@ -3022,11 +3022,11 @@ export interface FlowExportSpec {
  */
 export interface FlowExportCollector {
   /**
-   * Its address, which the nodes reach.
+   * The collector's IP address, which the nodes must be able to reach.
    */
   readonly address: string;
   /**
-   * Its UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
+   * The collector's UDP port, for example 4739 for IPFIX, 6343 for sFlow and 2055 for NetFlow.
    */
   readonly port: number;
 }
@@ -3036,7 +3036,7 @@ export interface FlowExportCollector {
  */
 export interface FlowExportStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -3044,7 +3044,7 @@ export interface FlowExportStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * How many nodes export.
+   * How many nodes export flow records.
    */
   readonly nodes?: number;
 }
@@ -3058,11 +3058,11 @@ export interface NodeNetworkSpec {
    */
   readonly tunnel?: NodeNetworkTunnel;
   /**
-   * Denied: no Gateway is placed on this node, for example during maintenance. The default is Allowed.
+   * With Denied, no Gateway runs on this node, which is useful during maintenance. The default is Allowed.
    */
   readonly gateway?: 'Allowed' | 'Denied';
   /**
-   * The node's own uplinks of ProviderNetworks, which go before those that the ProviderNetworks name.
+   * The NICs that connect this node to physical networks. An entry overrides the NIC that the ProviderNetwork's spec.uplinks chooses for this node.
    */
   readonly providerNetworks?: readonly NodeNetworkUplink[];
   /**
@@ -3070,11 +3070,11 @@ export interface NodeNetworkSpec {
    */
   readonly bgp?: NodeNetworkBGPSettings;
   /**
-   * Enabled: Open vSwitch hands flows to NICs that can forward them, from its next start on. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
+   * With Enabled, Open vSwitch offloads packet forwarding to NICs that support it. The setting takes effect when Open vSwitch restarts. The default is Disabled, unless an administrator has configured Open vSwitch otherwise.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
   /**
-   * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+   * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
    */
   readonly dpdk?: NodeNetworkDPDK;
 }
@@ -3102,15 +3102,15 @@ export interface NodeNetworkTunnel {
  */
 export interface NodeNetworkUplink {
   /**
-   * The ProviderNetwork.
+   * The name of the ProviderNetwork.
    */
   readonly name: string;
   /**
-   * The node's NIC.
+   * The node's NIC that is connected to the physical network.
    */
   readonly interface: string;
   /**
-   * The node keeps this NIC with its addresses, and Gateways share it; without this field the NIC belongs to the ProviderNetwork alone.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
    */
   readonly shared?: boolean;
 }
@@ -3120,21 +3120,21 @@ export interface NodeNetworkUplink {
  */
 export interface NodeNetworkBGPSettings {
   /**
-   * The node's AS number, which goes before that of its BGPPeers.
+   * The node's AS number, which overrides spec.localASN of the BGPPeers that select the node.
    */
   readonly localASN?: number;
 }
 
 /**
- * Makes the bundled Open vSwitch of this node forward with DPDK; adding or removing it interrupts the node's pods, so drain the node first.
+ * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
  */
 export interface NodeNetworkDPDK {
   /**
-   * The numbers of the CPUs that poll for packets, each with one thread.
+   * The IDs of the CPUs that poll for packets. DPDK runs one thread on each of them.
    */
   readonly cores: readonly number[];
   /**
-   * The memory for packets on each NUMA node that has one of the cores. The default is an equal share of dpdk.memoryGiB of the installation.
+   * The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
    */
   readonly memoryGiB?: number;
   /**
@@ -3160,7 +3160,7 @@ export interface NodeNetworkDPDKNIC {
    */
   readonly interface?: string;
   /**
-   * The prefix length with which the NIC gets spec.tunnel.address.
+   * The prefix length of the NIC's IP address. The address itself comes from spec.tunnel.address.
    */
   readonly prefixLength: number;
   /**
@@ -3178,7 +3178,7 @@ export interface NodeNetworkDPDKNIC {
  */
 export interface NodeNetworkStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -3190,31 +3190,31 @@ export interface NodeNetworkStatus {
    */
   readonly chassis?: string;
   /**
-   * The node's end of the tunnels as it is in effect.
+   * The settings that the node currently uses for its tunnels to other nodes.
    */
   readonly tunnel?: NodeNetworkTunnelStatus;
   /**
-   * The node's part in encryption; absent while that is off.
+   * The state of WireGuard encryption on this node. The field is absent while encryption is off.
    */
   readonly encryption?: NodeNetworkEncryption;
   /**
-   * The node's VXLAN device of the hybrid overlay, once it works.
+   * The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.
    */
   readonly hybridOverlay?: NodeNetworkHybridOverlay;
   /**
-   * True while the node waits for the NetworkConfig and has never had tunnels, so that encryption can begin in Enforced.
+   * True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Such a node has no unencrypted traffic to preserve, so a new cluster can enforce encryption from the start.
    */
   readonly awaitsTunnels?: boolean;
   /**
-   * The versions of what runs on the node.
+   * The versions of the network software on the node.
    */
   readonly versions?: NodeNetworkVersions;
   /**
-   * System: the kernel forwards packets; Userspace: ovs-vswitchd does.
+   * Where Open vSwitch forwards packets. System means in the kernel, and Userspace means in the process ovs-vswitchd.
    */
   readonly datapath?: 'System' | 'Userspace';
   /**
-   * How Open vSwitch runs now; RestartNeeded: it applies spec.hardwareOffload when it is restarted; absent while the spec says nothing.
+   * Whether Open vSwitch currently uses hardware offload. RestartNeeded means that you must restart Open vSwitch to apply spec.hardwareOffload. The field is absent if spec.hardwareOffload is not set.
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled' | 'RestartNeeded';
   /**
@@ -3222,7 +3222,7 @@ export interface NodeNetworkStatus {
    */
   readonly dpdk?: NodeNetworkDPDKStatus;
   /**
-   * The permanent number from which the node's addresses in Vpcs with servicesForNodes follow; the controller writes it.
+   * An internal number that the controller assigns to the node once. Subnetes derives from it the source addresses with which the node connects to Services in private Vpcs, such as those in a Vpc's servicesForNodes.
    */
   readonly serviceLink?: number;
   /**
@@ -3230,7 +3230,7 @@ export interface NodeNetworkStatus {
    */
   readonly bandwidthPlugin?: boolean;
   /**
-   * Whether probes reach pods of Vpcs without nodeAttachment, or what the node lacks for that; absent while no such pod has probes.
+   * Whether the kubelet's probes can reach pods in private Vpcs (Vpcs without nodeAttachment). Any value other than Supported names what the node lacks. The field is absent while no such pod on the node has probes.
    */
   readonly privateProbes?: 'Supported' | 'KubeletNotFound' | 'CgroupV1' | 'SocketMatchMissing';
   /**
@@ -3242,23 +3242,23 @@ export interface NodeNetworkStatus {
    */
   readonly bridges?: readonly string[];
   /**
-   * The node's bridges of ProviderNetworks.
+   * The node's connections to physical networks, with one Open vSwitch bridge for each ProviderNetwork.
    */
   readonly providerNetworks?: readonly NodeNetworkProviderNetwork[];
   /**
-   * The node's part in links to other clusters; absent unless it is a border node.
+   * The state of the node's tunnels to other clusters. The field is present only on border nodes, which carry the traffic between clusters.
    */
   readonly border?: NodeNetworkBorder;
   /**
-   * Addresses of External Subnets that hosts on the physical network have, so that no pod gets them.
+   * Addresses that the node found in use by other hosts on a physical network. Subnetes does not give these addresses to pods.
    */
   readonly foreignAddresses?: readonly NodeNetworkForeignAddress[];
   /**
-   * Networks and addresses that the node itself uses, which a Subnet of a Vpc with a nodeAttachment must not overlap; absent while the agent is of an older version.
+   * The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
    */
   readonly hostNetworks?: readonly NodeNetworkHostNetwork[];
   /**
-   * Why other nodes should take over this node's Gateways, links to other clusters and announcements.
+   * The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes moves its Gateways, tunnels to other clusters and BGP announcements to healthier nodes.
    */
   readonly trafficFaults?: readonly ('SwitchDown' | 'TunnelsBroken' | 'NoIPv4Session' | 'NoIPv6Session')[];
   /**
@@ -3266,21 +3266,21 @@ export interface NodeNetworkStatus {
    */
   readonly bgp?: NodeNetworkBGP;
   /**
-   * The FlowExports that this node follows.
+   * The FlowExports that select this node.
    */
   readonly flowExports?: readonly NodeNetworkFlowExport[];
   /**
-   * The node's part of the MirrorSessions that have pods or their sink here.
+   * The MirrorSessions that copy packets from a pod on this node, or to a pod on this node.
    */
   readonly mirrors?: readonly NodeNetworkMirror[];
   /**
-   * The node's ports in Vpcs with a nodeAttachment.
+   * The node's network interfaces in Vpcs. The node has one in each Vpc with nodeAttachment.
    */
   readonly attachments?: readonly NodeNetworkAttachment[];
 }
 
 /**
- * The node's end of the tunnels as it is in effect.
+ * The settings that the node currently uses for its tunnels to other nodes.
  */
 export interface NodeNetworkTunnelStatus {
   /**
@@ -3288,25 +3288,25 @@ export interface NodeNetworkTunnelStatus {
    */
   readonly address?: string;
   /**
-   * The encapsulation.
+   * The tunnel protocol.
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
   /**
-   * The MTU of the interface that has the address.
+   * The MTU of the interface that has the node's tunnel address.
    */
   readonly mtu?: number;
 }
 
 /**
- * The node's part in encryption; absent while that is off.
+ * The state of WireGuard encryption on this node. The field is absent while encryption is off.
  */
 export interface NodeNetworkEncryption {
   /**
-   * The phase that the node has applied.
+   * The phase of encryption that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
    */
   readonly phase?: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
   /**
-   * The revision in the status of the NetworkConfig that the node has applied.
+   * The latest value of the NetworkConfig's status.encryption.revision that the node has applied.
    */
   readonly revision?: number;
   /**
@@ -3314,19 +3314,19 @@ export interface NodeNetworkEncryption {
    */
   readonly keys?: readonly NodeNetworkKey[];
   /**
-   * A digest of the newest keys of all Ready nodes, once the node encrypts to all of them; only while encryption starts or keys are replaced.
+   * A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts to all these nodes. The field is present only while encryption starts, and during a key rotation.
    */
   readonly confirmed?: string;
   /**
-   * The first Ready nodes to which this node has no working encrypted path.
+   * The Ready nodes to which this node has no working encrypted connection. A long list is truncated.
    */
   readonly unreached?: readonly string[];
   /**
-   * How many such nodes there are.
+   * The number of Ready nodes to which this node has no working encrypted connection.
    */
   readonly unreachedCount?: number;
   /**
-   * The first Ready node whose new key has had no handshake for 20 seconds; only while keys are replaced.
+   * During a key rotation, a Ready node with whose new key this node has failed to complete a WireGuard handshake for 20 seconds.
    */
   readonly stalled?: string;
   /**
@@ -3340,29 +3340,29 @@ export interface NodeNetworkEncryption {
  */
 export interface NodeNetworkKey {
   /**
-   * The generation that the key belongs to.
+   * The key's sequence number, which increases with each key rotation.
    */
   readonly generation: number;
   /**
-   * The public key of WireGuard, in Base64.
+   * The node's WireGuard public key, in Base64.
    */
   readonly publicKey: string;
 }
 
 /**
- * The node's VXLAN device of the hybrid overlay, once it works.
+ * The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.
  */
 export interface NodeNetworkHybridOverlay {
   /**
-   * The address from which it sends.
+   * The source address of the node's VXLAN packets.
    */
   readonly address: string;
   /**
-   * Its MAC address.
+   * The MAC address of the node's VXLAN device.
    */
   readonly mac: string;
   /**
-   * The node's range.
+   * The node's podCIDR, which the other VXLAN endpoints route to this node.
    */
   readonly cidr: string;
   /**
@@ -3372,7 +3372,7 @@ export interface NodeNetworkHybridOverlay {
 }
 
 /**
- * The versions of what runs on the node.
+ * The versions of the network software on the node.
  */
 export interface NodeNetworkVersions {
   /**
@@ -3402,7 +3402,7 @@ export interface NodeNetworkDPDKStatus {
    */
   readonly version?: string;
   /**
-   * The CPUs that poll for packets; absent if Open vSwitch is not the bundled one.
+   * The CPUs that poll for packets. The field is absent if you installed Open vSwitch yourself.
    */
   readonly cores?: readonly number[];
   /**
@@ -3416,11 +3416,11 @@ export interface NodeNetworkDPDKStatus {
  */
 export interface NodeNetworkProviderNetwork {
   /**
-   * The ProviderNetwork.
+   * The name of the ProviderNetwork.
    */
   readonly name: string;
   /**
-   * The node's NIC.
+   * The node's NIC that is connected to the physical network.
    */
   readonly interface?: string;
   /**
@@ -3428,29 +3428,29 @@ export interface NodeNetworkProviderNetwork {
    */
   readonly bridge?: string;
   /**
-   * Whether it is in effect.
+   * Whether the node is connected to the physical network.
    */
   readonly state?: 'Ready' | 'LinkDown' | 'InterfaceNotFound' | 'InterfaceInUse' | 'RolledBack';
   /**
-   * Why it is not Ready.
+   * Why the node's connection to the physical network is not Ready.
    */
   readonly message?: string;
 }
 
 /**
- * The node's part in links to other clusters; absent unless it is a border node.
+ * The state of the node's tunnels to other clusters. The field is present only on border nodes, which carry the traffic between clusters.
  */
 export interface NodeNetworkBorder {
   /**
-   * Its public key of WireGuard for these links, in Base64.
+   * The node's WireGuard public key for tunnels to other clusters, in Base64.
    */
   readonly publicKey?: string;
   /**
-   * Why the node cannot encrypt these links.
+   * Why the node cannot encrypt its tunnels to other clusters.
    */
   readonly problem?: string;
   /**
-   * The VpcPeerings whose bridge is in place.
+   * The VpcPeerings with other clusters for which this node has set up an Open vSwitch bridge.
    */
   readonly peerings: readonly NodeNetworkPeering[];
 }
@@ -3460,19 +3460,19 @@ export interface NodeNetworkBorder {
  */
 export interface NodeNetworkPeering {
   /**
-   * The VpcPeering.
+   * The name of the VpcPeering.
    */
   readonly name: string;
   /**
-   * The border nodes of the other cluster whose BFD session is up.
+   * The addresses of the other cluster's nodes with which this node has a working BFD session.
    */
   readonly reached: readonly string[];
   /**
-   * True while the bridge has a tunnel outside of WireGuard.
+   * True while the node has an unencrypted tunnel for this peering.
    */
   readonly clear?: boolean;
   /**
-   * True once the node has had a session, or none, for five seconds.
+   * True once the node's connectivity to the other cluster has been stable for five seconds, whether it is up or down.
    */
   readonly settled?: boolean;
 }
@@ -3482,11 +3482,11 @@ export interface NodeNetworkPeering {
  */
 export interface NodeNetworkForeignAddress {
   /**
-   * The Subnet.
+   * The External Subnet that contains the address.
    */
   readonly subnet: string;
   /**
-   * The address.
+   * The address that another host uses.
    */
   readonly address: string;
   /**
@@ -3494,7 +3494,7 @@ export interface NodeNetworkForeignAddress {
    */
   readonly mac: string;
   /**
-   * Since when this is known.
+   * When the node discovered that another host uses the address.
    */
   readonly seenAt?: string;
 }
@@ -3508,11 +3508,11 @@ export interface NodeNetworkHostNetwork {
    */
   readonly cidr: string;
   /**
-   * Connected: one of the node's interfaces is in this network; Routed: the node reaches it through a router; NextHop: such a router; APIServer and Database: an address of the API server or of an OVN database.
+   * How the node uses this network or address. Connected is the network of one of the node's interfaces, and Routed is a network that the node reaches through a router. NextHop, APIServer and Database are the addresses of a router, the API server and an OVN database.
    */
   readonly use: 'Connected' | 'Routed' | 'NextHop' | 'APIServer' | 'Database';
   /**
-   * The node's interface that leads there.
+   * The interface through which the node reaches this network.
    */
   readonly interface?: string;
 }
@@ -3526,11 +3526,11 @@ export interface NodeNetworkBGP {
    */
   readonly localASN: number;
   /**
-   * The sessions.
+   * The node's BGP sessions, one for each router.
    */
   readonly sessions: readonly NodeNetworkBGPSession[];
   /**
-   * The first of the prefixes that the node announces.
+   * The prefixes that the node announces. A long list is truncated.
    */
   readonly prefixes?: readonly string[];
 }
@@ -3540,11 +3540,11 @@ export interface NodeNetworkBGP {
  */
 export interface NodeNetworkBGPSession {
   /**
-   * The BGPPeer.
+   * The BGPPeer that defines the session.
    */
   readonly peer: string;
   /**
-   * The router, as the BGPPeer names it.
+   * The router, as it is written in the BGPPeer's spec.routers.
    */
   readonly router: string;
   /**
@@ -3552,7 +3552,7 @@ export interface NodeNetworkBGPSession {
    */
   readonly state: 'Established' | 'Down';
   /**
-   * When it was established, in the form of RFC 3339.
+   * When the session was established, as an RFC 3339 time.
    */
   readonly since?: string;
   /**
@@ -3560,11 +3560,11 @@ export interface NodeNetworkBGPSession {
    */
   readonly bfd?: 'Up' | 'Down';
   /**
-   * How many prefixes the router was sent.
+   * How many prefixes the node has announced to the router.
    */
   readonly announced?: number;
   /**
-   * Whether the speaker makes its routes a last resort when it loses its agent.
+   * Whether the node's BGP speaker would lower the preference of its routes if the Subnetes agent stopped, so that the router chooses other nodes.
    */
   readonly yields?: boolean;
   /**
@@ -3572,7 +3572,7 @@ export interface NodeNetworkBGPSession {
    */
   readonly learnt?: number;
   /**
-   * What is wrong.
+   * Why the session does not work.
    */
   readonly reason?:
     | 'NoSession'
@@ -3584,7 +3584,7 @@ export interface NodeNetworkBGPSession {
     | 'RefNotFound'
     | 'PasswordInvalid';
   /**
-   * The cause and the cure.
+   * A description of the problem, and how to fix it.
    */
   readonly message?: string;
 }
@@ -3594,15 +3594,15 @@ export interface NodeNetworkBGPSession {
  */
 export interface NodeNetworkFlowExport {
   /**
-   * The FlowExport.
+   * The name of the FlowExport.
    */
   readonly name: string;
   /**
-   * Whether Open vSwitch exports for it.
+   * Whether the node's Open vSwitch sends flow records for this FlowExport.
    */
   readonly state: 'Ready' | 'Pending' | 'Failed';
   /**
-   * Why it exports nothing.
+   * Why the node sends no flow records for this FlowExport.
    */
   readonly message?: string;
 }
@@ -3612,7 +3612,7 @@ export interface NodeNetworkFlowExport {
  */
 export interface NodeNetworkMirror {
   /**
-   * The MirrorSession, as namespace/name; NetworkConfig/default stands for the mirror of the whole node.
+   * The MirrorSession, as namespace/name. The value NetworkConfig/default means the NetworkConfig's mirroring.nodeMirror, which copies the packets of all pods on the node.
    */
   readonly session: string;
   /**
@@ -3630,7 +3630,7 @@ export interface NodeNetworkMirror {
  */
 export interface NodeNetworkAttachment {
   /**
-   * The Vpc.
+   * The Vpc to which the interface connects the node.
    */
   readonly vpc: string;
   /**
@@ -3646,7 +3646,7 @@ export interface NodeNetworkAttachment {
    */
   readonly interface?: string;
   /**
-   * The router's addresses in the join network.
+   * The addresses of the Vpc's router, which the node uses as the next hop to the Vpc's pods.
    */
   readonly gateways?: readonly string[];
 }
@@ -3656,7 +3656,7 @@ export interface NodeNetworkAttachment {
  */
 export interface NodeNamesSpec {
   /**
-   * The addresses by domain name, as policies write the name; absent while the node does not forward DNS queries.
+   * The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
    */
   readonly names?: {
     /**
@@ -3665,7 +3665,7 @@ export interface NodeNamesSpec {
     readonly [k: string]: readonly string[];
   };
   /**
-   * Addresses whose time is over, by domain name: connections to them go on, and new ones are not allowed.
+   * The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
    */
   readonly expired?: {
     /**
@@ -3680,7 +3680,7 @@ export interface NodeNamesSpec {
  */
 export interface NodeNamesStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -3688,7 +3688,7 @@ export interface NodeNamesStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The revision of the northbound database (NB_Global.nb_cfg) that holds these addresses, which the node needs before the agent lets answers go.
+   * The revision of OVN's northbound database (NB_Global.nb_cfg) in which the learned addresses are allowed. The agent delays a DNS response until its node has applied this revision.
    */
   readonly revision?: number;
 }
@@ -3698,7 +3698,7 @@ export interface NodeNamesStatus {
  */
 export interface NodeKeySpec {
   /**
-   * The address of the node's tunnels.
+   * The IP address that the node uses for its tunnels to other nodes.
    */
   readonly address: string;
   /**
@@ -3712,11 +3712,11 @@ export interface NodeKeySpec {
  */
 export interface NodePublicKey {
   /**
-   * The generation that the key belongs to.
+   * The key's sequence number, which increases with each key rotation.
    */
   readonly generation: number;
   /**
-   * The public key of WireGuard, in Base64.
+   * The node's WireGuard public key, in Base64.
    */
   readonly publicKey: string;
 }
@@ -3726,7 +3726,7 @@ export interface NodePublicKey {
  */
 export interface NodeKeyStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -3740,11 +3740,11 @@ export interface NodeKeyStatus {
  */
 export interface NodeFlowsSpec {
   /**
-   * The least time between two reports, in milliseconds.
+   * The minimum time between two reports of the node's agent, in milliseconds.
    */
   readonly intervalMilliseconds: number;
   /**
-   * The uid of the Inspection that began to watch last; at each change, the agent reports the connections that its pods have open.
+   * Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
    */
   readonly newestReader?: string;
 }
@@ -3754,7 +3754,7 @@ export interface NodeFlowsSpec {
  */
 export interface NodeFlowsStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -3762,19 +3762,19 @@ export interface NodeFlowsStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Whether the agent receives packets from Open vSwitch.
+   * Whether the agent is receiving the first packets of new connections from Open vSwitch.
    */
   readonly listening?: boolean;
   /**
-   * How often the agent has stopped receiving packets, by a restart of its own or of Open vSwitch.
+   * How often the logging of connections was interrupted, because the agent or Open vSwitch restarted.
    */
   readonly interruptions?: number;
   /**
-   * The number of first packets so far, including those that were left out.
+   * The number of logged packets so far, each of which begins a connection. It includes the packets that rate limits kept out of the reports.
    */
   readonly total?: number;
   /**
-   * The headers of the first packets since the report before, as JSON in gzip and base64.
+   * The connections that were observed since the previous report, as JSON that is compressed with gzip and encoded in Base64.
    */
   readonly batch?: string;
 }
@@ -3788,15 +3788,15 @@ export interface NetworkConfigSpec {
    */
   readonly encapsulation: 'Geneve' | 'VXLAN';
   /**
-   * Enabled: WireGuard encrypts the tunnels between the nodes. The default is Disabled.
+   * Whether WireGuard encrypts the tunnels between the nodes. The default is Disabled.
    */
   readonly encryption?: 'Enabled' | 'Disabled';
   /**
-   * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
+   * Connects the pod network by plain VXLAN to nodes that do not run Subnetes, such as Windows nodes, and to other VXLAN endpoints. It is off by default.
    */
   readonly hybridOverlay?: HybridOverlay;
   /**
-   * The name by which other clusters know this one; RemoteClusters need it.
+   * The name by which other clusters know this cluster. You must set it before you can connect clusters with RemoteCluster objects.
    */
   readonly clusterName?: string;
   /**
@@ -3804,39 +3804,39 @@ export interface NetworkConfigSpec {
    */
   readonly mtu?: number;
   /**
-   * The ranges of the Subnet named default, which the controller creates once; at most one of each family. To widen them or add a family later, edit spec.cidrs of that Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
+   * The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
    */
   readonly podCidrs: readonly string[];
   /**
-   * The ranges of the nodes' addresses in Vpcs whose nodeAttachment names none, at most one of each family. Default: ["100.64.0.0/16","fd00:100:64::/112"].
+   * The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6. Default: ["100.64.0.0/16","fd00:100:64::/112"].
    */
   readonly joinCidrs: readonly string[];
   /**
-   * Destinations that pods of attached Vpcs reach through their own node, whichever way they leave otherwise; absent means 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, for NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+   * Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
-   * The ranges of all ServiceCIDRs of the cluster, which no attached Subnet may overlap.
+   * The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
    */
   readonly serviceCidrs?: readonly string[];
   /**
-   * How long a released address is not reused, in seconds, unless no other address is free. Default: 30.
+   * How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free. Default: 30.
    */
   readonly quarantineSeconds: number;
   /**
-   * With Strict, policies also apply to clients that a node forwards from NodePorts and hostPorts, and treat all addresses of a node alike. If omitted, status.policyEnforcement applies, or Legacy if the status has no value.
+   * With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * How strict enforcement reads a range in a policy that is wider than the join network. Exact: the range matches a node only if it contains an address of the Node object. Legacy: the range matches every node. If absent, status.policyRanges applies, or else Legacy.
+   * Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * What happens to a pod that started at most two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment. Evict: the controller evicts the pod if a workload will replace it. Report: conditions and events only name the pod. If absent, status.misplacedPods applies.
+   * What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether each agent watches only the IP objects and EndpointSlices that its node needs. The controller labels Services for this purpose. If omitted, the feature is on in clusters with 100 or more nodes.
+   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
@@ -3844,37 +3844,37 @@ export interface NetworkConfigSpec {
    */
   readonly connectionsPerPod?: number;
   /**
-   * The clusterServices of Vpcs that do not set the field. The default is none.
+   * The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * The cluster's DNS server, from whose answers policies with domain names learn addresses. Default: {"service":{"namespace":"kube-system","name":"kube-dns"},"retentionSeconds":3600}.
+   * Describes the cluster's DNS server. Subnetes reads this server's responses to learn the addresses of the domain names that policies allow. Default: {"service":{"namespace":"kube-system","name":"kube-dns"},"retentionSeconds":3600}.
    */
   readonly dns: NetworkConfigDns;
   /**
-   * The minutes for which the controller keeps connections for subnetes flows --since. If omitted, connections are observed only while somebody watches.
+   * How many minutes of past connections the controller keeps for the command subnetes flows --since. If omitted, Subnetes logs connections only while somebody runs subnetes flows.
    */
   readonly flowHistoryMinutes?: number;
   /**
-   * How fast nodes detect a failed gateway node; one setting for the whole cluster. Default: {"minRxMilliseconds":300,"minTxMilliseconds":300,"multiplier":3}.
+   * The BFD timers, which decide how fast nodes detect that a Gateway's node has failed. They apply to the whole cluster. Default: {"minRxMilliseconds":300,"minTxMilliseconds":300,"multiplier":3}.
    */
   readonly bfd: NetworkConfigBfd;
   /**
-   * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods. Default: {"nodeInterfaces":"Denied"}.
+   * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes. Default: {"nodeInterfaces":"Denied"}.
    */
   readonly mirroring: NetworkConfigMirroring;
   /**
-   * Where the OVN databases are. The default is the controller's and agents' own settings.
+   * The addresses of the OVN databases. If omitted, the controller and the agents use their command-line flags.
    */
   readonly database?: NetworkConfigDatabase;
 }
 
 /**
- * Plain VXLAN to nodes that run no OVN, such as Windows nodes, and to other endpoints. The default is none.
+ * Connects the pod network by plain VXLAN to nodes that do not run Subnetes, such as Windows nodes, and to other VXLAN endpoints. It is off by default.
  */
 export interface HybridOverlay {
   /**
-   * The network plugin of the foreign nodes, whose Node annotations the controller reads and writes. If omitted, the hybrid overlay connects only the listed endpoints.
+   * The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
    */
   readonly agent?: 'Flannel' | 'OVNKubernetes';
   /**
@@ -3894,7 +3894,7 @@ export interface HybridOverlay {
    */
   readonly endpoints?: readonly HybridOverlayEndpoint[];
   /**
-   * Allowed: the hybrid overlay, which is never encrypted, may be used together with encryption. The default is Denied.
+   * The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -3904,7 +3904,7 @@ export interface HybridOverlay {
  */
 export interface HybridOverlayEndpoint {
   /**
-   * The name of the endpoint in messages.
+   * A name that identifies the endpoint in status messages.
    */
   readonly name: string;
   /**
@@ -3912,17 +3912,17 @@ export interface HybridOverlayEndpoint {
    */
   readonly address: string;
   /**
-   * The MAC address of the endpoint's router in the VNI.
+   * The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
    */
   readonly mac: string;
   /**
-   * The IPv4 ranges behind the endpoint, inside the shared Subnet.
+   * The IPv4 ranges that nodes route to this endpoint. They must lie inside the Subnet that hybridOverlay.subnet names.
    */
   readonly cidrs: readonly string[];
 }
 
 /**
- * The cluster's DNS server, from whose answers policies with domain names learn addresses.
+ * Describes the cluster's DNS server. Subnetes reads this server's responses to learn the addresses of the domain names that policies allow.
  */
 export interface NetworkConfigDns {
   /**
@@ -3930,25 +3930,25 @@ export interface NetworkConfigDns {
    */
   readonly service: ServiceName;
   /**
-   * The clusterDomain of the kubelets, for the search domains that virtual machines get by DHCP; absent means cluster.local.
+   * The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
    */
   readonly clusterDomain?: string;
   /**
-   * How many seconds a policy allows an address after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
+   * For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
    */
   readonly retentionSeconds: number;
 }
 
 /**
- * How fast nodes detect a failed gateway node; one setting for the whole cluster.
+ * The BFD timers, which decide how fast nodes detect that a Gateway's node has failed. They apply to the whole cluster.
  */
 export interface NetworkConfigBfd {
   /**
-   * The shortest interval between two received packets, in milliseconds. Default: 300.
+   * The shortest interval between two received BFD packets, in milliseconds. Default: 300.
    */
   readonly minRxMilliseconds: number;
   /**
-   * The shortest interval between two sent packets, in milliseconds. Default: 300.
+   * The shortest interval between two sent BFD packets, in milliseconds. Default: 300.
    */
   readonly minTxMilliseconds: number;
   /**
@@ -3958,15 +3958,15 @@ export interface NetworkConfigBfd {
 }
 
 /**
- * Which destinations MirrorSessions may copy to, besides pods of their own namespace, and which nodes mirror all their pods.
+ * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
  */
 export interface NetworkConfigMirroring {
   /**
-   * Whether sessions may copy to interfaces of the nodes, where the nodes' administrators can read the traffic. Default: "Denied".
+   * Whether MirrorSessions may copy packets to interfaces of the nodes, where the nodes' administrators can read them. Default: "Denied".
    */
   readonly nodeInterfaces: 'Allowed' | 'Denied';
   /**
-   * The ranges of the collectors that sessions may send to by GRE or ERSPAN. The default is none.
+   * The address ranges of the collectors to which MirrorSessions may send copies by GRE or ERSPAN. By default, no collector is permitted.
    */
   readonly collectors?: readonly string[];
   /**
@@ -3978,7 +3978,7 @@ export interface NetworkConfigMirroring {
    */
   readonly nodeMirror?: NetworkConfigNodeMirror;
   /**
-   * The maximum number of active MirrorSessions in one namespace, which limits that namespace's share of a node's 32 mirrors. The default is no limit.
+   * The maximum number of active MirrorSessions in one namespace. Open vSwitch supports only 32 mirrors on a node, and this quota keeps one namespace from using them all. The default is no limit.
    */
   readonly sessionsPerNamespace?: number;
 }
@@ -3996,13 +3996,13 @@ export interface NetworkConfigNodeMirror {
    */
   readonly interface: string;
   /**
-   * The direction of the copied packets, seen from the pods: Ingress is what they receive. Default: "Both".
+   * Which packets are copied. Ingress means the packets that the pods receive, and Egress the packets that they send. Default: "Both".
    */
   readonly direction: 'Ingress' | 'Egress' | 'Both';
 }
 
 /**
- * Where the OVN databases are. The default is the controller's and agents' own settings.
+ * The addresses of the OVN databases. If omitted, the controller and the agents use their command-line flags.
  */
 export interface NetworkConfigDatabase {
   /**
@@ -4024,7 +4024,7 @@ export interface NetworkConfigDatabase {
  */
 export interface NetworkConfigStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -4040,31 +4040,31 @@ export interface NetworkConfigStatus {
    */
   readonly encryption?: NetworkConfigEncryption;
   /**
-   * The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+   * The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
    */
   readonly hybridOverlay?: HybridOverlayStatus;
   /**
-   * What holds while spec.policyEnforcement is absent; the controller sets it once, in a new installation.
+   * The value that applies if you omit spec.policyEnforcement. The controller sets it to Strict in a new installation.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * What applies while spec.policyRanges is absent. The controller sets it to Exact in a new installation.
+   * The value that applies if you omit spec.policyRanges. The controller sets it to Exact in a new installation.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * What applies while spec.misplacedPods is absent. The controller sets it once: to Evict in a new installation, and to Report after an upgrade.
+   * The value that applies if you omit spec.misplacedPods. The controller sets it once: to Evict in a new installation, and to Report after an upgrade.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * The ranges of the LoadBalancerIPPools that the nodes serve, at most 1024. A node drops packets for these ranges that no Service takes.
+   * The ranges of the LoadBalancerIPPools whose traffic arrives at the nodes, at most 1024. A node drops a packet to these ranges unless it is for a Service.
    */
   readonly loadBalancerCidrs?: readonly string[];
   /**
-   * When the cluster was upgraded to a release that handles misplaced pods. Objects from before this time cause no eviction and stay Ready.
+   * When the cluster was upgraded to a release that can evict pods which started in the wrong network. Subnets and other objects that were created before this time never cause such an eviction, and stay Ready.
    */
   readonly misplacedPodsSince?: string;
   /**
-   * Whether the controller has created the Vpc and the Subnet named default, which it does once.
+   * Whether the controller has created the Vpc and the Subnet named default. If you delete them later, the controller does not create them again.
    */
   readonly defaultsCreated?: boolean;
 }
@@ -4074,39 +4074,39 @@ export interface NetworkConfigStatus {
  */
 export interface NetworkConfigEncryption {
   /**
-   * Starting: nodes encrypt where they can; Enforced: they drop clear tunnel packets; Opening and Stopping: the two steps of switching it off.
+   * In the phase Starting, nodes encrypt traffic to the nodes that are ready for it. In Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
    */
   readonly phase: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
   /**
-   * A number that grows with each change of the phase or the generations, and that nodes confirm.
+   * A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when to continue.
    */
   readonly revision: number;
   /**
-   * The generation of keys in use, followed by the next one while keys are replaced.
+   * The sequence number of the WireGuard keys in use. During a key rotation, the list also has the number of the new keys.
    */
   readonly generations: readonly number[];
   /**
-   * When the keys in use were complete.
+   * When the nodes finished switching to the current WireGuard keys.
    */
   readonly rotatedAt: string;
   /**
-   * The value of the annotation subnetes.io/rotate-keys for which keys were last replaced.
+   * The value of the annotation subnetes.io/rotate-keys that triggered the last key rotation.
    */
   readonly rotation?: string;
   /**
-   * The largest packet of a pod that passes the encrypted tunnels without fragments.
+   * The size of the largest packet that a pod can send through the encrypted tunnels without fragmentation.
    */
   readonly mtu?: number;
   /**
-   * The last other values of mtu, by which agents know the limits that they have set on routes.
+   * Previous values of encryption.mtu. The agents use them to recognize the routes on which they had set an MTU, and to update these routes.
    */
   readonly earlierMtus?: readonly number[];
   /**
-   * How many pairs of Ready nodes are encrypted, of how many.
+   * The number of pairs of Ready nodes whose traffic is encrypted, and the total number of pairs, for example 3/3.
    */
   readonly pairs?: string;
   /**
-   * The first pairs of Ready nodes that are not encrypted.
+   * The pairs of Ready nodes that have no working encrypted connection. A long list is truncated.
    */
   readonly failing?: readonly NetworkConfigFailingPair[];
 }
@@ -4116,21 +4116,21 @@ export interface NetworkConfigEncryption {
  */
 export interface NetworkConfigFailingPair {
   /**
-   * The two nodes.
+   * The names of the two nodes.
    */
   readonly nodes: readonly string[];
   /**
-   * The likely cause.
+   * The likely reason why encryption between the two nodes fails.
    */
   readonly reason: string;
 }
 
 /**
- * The hybrid overlay as it is in effect, which agents follow; absent while there is none.
+ * The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
  */
 export interface HybridOverlayStatus {
   /**
-   * The shared Subnet.
+   * The Subnet that contains the podCIDRs of all nodes, with or without Subnetes.
    */
   readonly subnet: string;
   /**
@@ -4138,23 +4138,23 @@ export interface HybridOverlayStatus {
    */
   readonly vni: number;
   /**
-   * The UDP port.
+   * The UDP port that VXLAN uses.
    */
   readonly port: number;
   /**
-   * How many foreign nodes and endpoints are connected, of how many.
+   * The number of connected peers and the total number of peers, for example 2/3. A peer is a node without Subnetes, or another VXLAN endpoint.
    */
   readonly connected?: string;
   /**
-   * The connected foreign nodes and endpoints.
+   * The connected nodes that do not run Subnetes, and the other connected VXLAN endpoints.
    */
   readonly peers: readonly HybridOverlayPeer[];
   /**
-   * The podCIDRs of the nodes with Subnetes, joined where they are adjacent.
+   * The podCIDRs of the nodes that run Subnetes. Adjacent ranges are merged.
    */
   readonly nodeCidrs: readonly string[];
   /**
-   * The first nodes and endpoints that are left out.
+   * The nodes and VXLAN endpoints that could not be connected. A long list is truncated.
    */
   readonly omitted?: readonly HybridOverlayOmission[];
 }
@@ -4164,19 +4164,19 @@ export interface HybridOverlayStatus {
  */
 export interface HybridOverlayPeer {
   /**
-   * The name of the Node, or endpoint/ and the name of the endpoint.
+   * The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
    */
   readonly name: string;
   /**
-   * Its address.
+   * The IP address to which nodes send VXLAN packets for this peer.
    */
   readonly address: string;
   /**
-   * The MAC address of its router.
+   * The MAC address of the peer's VXLAN interface.
    */
   readonly mac: string;
   /**
-   * Its ranges.
+   * The address ranges that nodes route to this peer.
    */
   readonly cidrs: readonly string[];
 }
@@ -4186,15 +4186,15 @@ export interface HybridOverlayPeer {
  */
 export interface HybridOverlayOmission {
   /**
-   * Its name, as in peers.
+   * The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
    */
   readonly name: string;
   /**
-   * Why it is left out.
+   * Why the node or endpoint could not be connected.
    */
   readonly reason: 'NoPodCIDR' | 'NotAnnounced' | 'RangeInUse' | 'Overlap' | 'TooManyPeers';
   /**
-   * The cause and the cure.
+   * A description of the problem, and how to fix it.
    */
   readonly message: string;
 }
@@ -4204,41 +4204,41 @@ export interface HybridOverlayOmission {
  */
 export interface InspectionSpec {
   /**
-   * The first packet of a connection, whose sender or receiver is a pod of this namespace; in namespace subnetes-system any pod.
+   * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
    */
   readonly packet?: InspectionPacket;
   /**
-   * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+   * Requests a log of the connections of the pods in the Inspection's namespace. An Inspection in subnetes-system can show the connections of all pods.
    */
   readonly flows?: InspectionFlows;
   /**
-   * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
+   * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
    */
   readonly object?: InspectionObject;
 }
 
 /**
- * The first packet of a connection, whose sender or receiver is a pod of this namespace; in namespace subnetes-system any pod.
+ * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
  */
 export interface InspectionPacket {
   /**
-   * The pod that sends it.
+   * The pod that sends the packet.
    */
   readonly pod?: string;
   /**
-   * The namespace of that pod; absent means this one.
+   * The namespace of the sending pod. The default is the Inspection's namespace.
    */
   readonly namespace?: string;
   /**
-   * The sender's address, for one that is named by no pod.
+   * The packet's source address, if you do not name a sending pod.
    */
   readonly from?: string;
   /**
-   * The address that it is sent to: of a pod, a Service, a node or a host outside.
+   * The packet's destination address, which can belong to a pod, a Service, a node or an external host.
    */
   readonly to: string;
   /**
-   * The protocol. Default: "TCP".
+   * The packet's protocol. Default: "TCP".
    */
   readonly protocol: 'TCP' | 'UDP' | 'SCTP' | 'ICMP';
   /**
@@ -4248,57 +4248,57 @@ export interface InspectionPacket {
 }
 
 /**
- * The connections that are shown: those of this namespace's pods; in namespace subnetes-system any.
+ * Requests a log of the connections of the pods in the Inspection's namespace. An Inspection in subnetes-system can show the connections of all pods.
  */
 export interface InspectionFlows {
   /**
-   * Whether new connections are shown, as long as the annotation subnetes.io/renewed changes every minute.
+   * Whether the controller keeps reporting new connections. To keep the reports coming, the client must update the annotation subnetes.io/renewed every minute.
    */
   readonly follow?: boolean;
   /**
-   * How far back in the history the answer begins, in seconds.
+   * Also shows past connections, up to this many seconds old.
    */
   readonly sinceSeconds?: number;
   /**
-   * The namespace of a pod at one end.
+   * Shows only connections to or from pods in this namespace.
    */
   readonly namespace?: string;
   /**
-   * The name of that pod.
+   * Shows only connections to or from the pod with this name.
    */
   readonly pod?: string;
   /**
-   * The labels of that pod, as kubectl -l takes them.
+   * Shows only connections to or from pods that match this label selector, written as for kubectl -l.
    */
   readonly selector?: string;
   /**
-   * The Vpc of that pod.
+   * Shows only connections to or from pods in this Vpc.
    */
   readonly vpc?: string;
   /**
-   * The port of the receiver or of its Service.
+   * Shows only connections to this port of a pod or Service.
    */
   readonly port?: number;
   /**
-   * What happened to the connection.
+   * Shows only the connections that policies allowed, or only those that they dropped.
    */
   readonly verdict?: 'Allowed' | 'Dropped';
 }
 
 /**
- * The object whose rows in OVN_Northbound are shown: one of this namespace; in namespace subnetes-system any.
+ * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
  */
 export interface InspectionObject {
   /**
-   * Its kind, for example Service.
+   * The object's kind, for example Service.
    */
   readonly kind: string;
   /**
-   * Its namespace; absent means this one.
+   * The object's namespace. The default is the Inspection's namespace.
    */
   readonly namespace?: string;
   /**
-   * Its name.
+   * The object's name.
    */
   readonly name: string;
 }
@@ -4308,7 +4308,7 @@ export interface InspectionObject {
  */
 export interface InspectionStatus {
   /**
-   * Accepted, ResolvedRefs, Programmed and Ready, in this order; True is good.
+   * The conditions Accepted, ResolvedRefs, Programmed and Ready, in this order. All four are True when the object works.
    */
   readonly conditions?: readonly Condition[];
   /**
@@ -4316,27 +4316,27 @@ export interface InspectionStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The answer in one sentence.
+   * A summary of the result, in one sentence.
    */
   readonly answer?: string;
   /**
-   * What becomes of the packet: Left means that it leaves the cluster's network.
+   * What happens to the traced packet. Left means that the packet leaves the cluster's network.
    */
   readonly verdict?: 'Delivered' | 'Left' | 'Dropped' | 'Rejected';
   /**
-   * The first 16 of the objects that decided; one that this namespace may not know has no name.
+   * The objects, such as policies, that allowed or dropped the traced packet, at most 16. An object appears without its name if users of the Inspection's namespace may not see it.
    */
   readonly decidedBy?: readonly InspectionDecider[];
   /**
-   * The path of the packet, the first 64 steps.
+   * The steps of the traced packet's path, at most 64.
    */
   readonly hops?: readonly InspectionHop[];
   /**
-   * The newest connections; a reader watches the object to get every batch.
+   * The latest batch of observed connections. Each batch replaces the previous one, so a client must watch the Inspection to get them all.
    */
   readonly flows?: InspectionFlowsStatus;
   /**
-   * The object's rows, the first 500.
+   * The object's rows in OVN's northbound database, at most 500.
    */
   readonly rows?: readonly InspectionRow[];
 }
@@ -4346,15 +4346,15 @@ export interface InspectionStatus {
  */
 export interface InspectionDecider {
   /**
-   * Its kind.
+   * The object's kind.
    */
   readonly kind: string;
   /**
-   * Its namespace.
+   * The object's namespace.
    */
   readonly namespace?: string;
   /**
-   * Its name.
+   * The object's name.
    */
   readonly name?: string;
 }
@@ -4364,49 +4364,49 @@ export interface InspectionDecider {
  */
 export interface InspectionHop {
   /**
-   * Where it is, for example Subnet web.
+   * Where the packet is at this step, for example Subnet web.
    */
   readonly at: string;
   /**
-   * Kind of the object where it is: Subnet, Vpc or Gateway; absent if the namespace may not know the object.
+   * The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace may not see the object.
    */
   readonly kind?: string;
   /**
-   * Name of that object.
+   * The name of the object that the packet passes at this step.
    */
   readonly name?: string;
   /**
-   * What happens to it there.
+   * What happens to the packet at this step.
    */
   readonly does: string;
 }
 
 /**
- * The newest connections; a reader watches the object to get every batch.
+ * The latest batch of observed connections. Each batch replaces the previous one, so a client must watch the Inspection to get them all.
  */
 export interface InspectionFlowsStatus {
   /**
-   * The time from which on connections are shown; absent until the nodes are ready.
+   * When the log of connections began. The field is absent until the nodes are ready to report.
    */
   readonly since?: string;
   /**
-   * How often connections may have gone unseen since that time, because a controller, an agent or Open vSwitch restarted.
+   * How many gaps the log of connections may have, because the controller, an agent or Open vSwitch restarted.
    */
   readonly interruptions?: number;
   /**
-   * The first 64 of the nodes that did not report at that time.
+   * The nodes that were not reporting connections when the log began, at most 64.
    */
   readonly silent?: readonly string[];
   /**
-   * The number of connections so far, including the packets that were left out.
+   * The number of connections so far, including those that rate limits kept out of the log.
    */
   readonly total?: number;
   /**
-   * The connections since the batch before, as JSON in gzip and base64.
+   * The connections that were observed since the previous report, as JSON that is compressed with gzip and encoded in Base64.
    */
   readonly batch?: string;
   /**
-   * Whether this is the last batch.
+   * True if the controller will report no further connections in this Inspection.
    */
   readonly complete?: boolean;
 }
@@ -4416,7 +4416,7 @@ export interface InspectionFlowsStatus {
  */
 export interface InspectionRow {
   /**
-   * The table.
+   * The database table that contains the row.
    */
   readonly table: string;
   /**
@@ -4424,7 +4424,7 @@ export interface InspectionRow {
    */
   readonly uuid: string;
   /**
-   * Its columns as ovn-nbctl prints them, without empty ones; a long value is cut.
+   * The row's non-empty columns, as ovn-nbctl prints them. Long values are truncated.
    */
   readonly columns: {
     readonly [k: string]: string;
@@ -4434,37 +4434,37 @@ export interface InspectionRow {
 /** An isolated network with its own router; two Vpcs may use the same addresses. */
 export type Vpc = Resource<'Vpc', VpcSpec, VpcStatus>;
 
-/** Connects two Vpcs, of one cluster or of two: their pods reach each other. */
+/** Connects two Vpcs, so that their pods can reach each other. The Vpcs can be in the same cluster or in two clusters. */
 export type VpcPeering = Resource<'VpcPeering', VpcPeeringSpec, VpcPeeringStatus>;
 
-/** Another cluster that runs Subnetes, with whose Vpcs you can peer. The object's name must equal the clusterName of that cluster. */
+/** Another cluster that runs Subnetes, whose Vpcs you can connect to your own Vpcs. The object's name must equal spec.clusterName in that cluster's NetworkConfig. */
 export type RemoteCluster = Resource<'RemoteCluster', RemoteClusterSpec, RemoteClusterStatus>;
 
 /** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
 export type Subnet = Resource<'Subnet', SubnetSpec, SubnetStatus>;
 
-/** The ranges, limits and settings of the networks that teams create with VpcClaims, in namespaces whose label subnetes.io/vpc-class names this class. */
+/** A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass. */
 export type VpcClass = Resource<'VpcClass', VpcClassSpec, VpcClassStatus>;
 
 /** A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods. */
 export type VpcClaim = Resource<'VpcClaim', VpcClaimSpec, VpcClaimStatus>;
 
-/** The addresses of one interface of a pod or virtual machine: created by the controller for each pod, or by a user to fix or reserve addresses. Or a floating address, by which a pod is reached from outside its Vpc. */
+/** The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod. */
 export type IP = Resource<'IP', IPSpec, IPStatus>;
 
-/** Connects a Vpc to an External Subnet, or to the network of the nodes, through one active node, with others on standby. */
+/** A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys. */
 export type Gateway = Resource<'Gateway', GatewaySpec, GatewayStatus>;
 
-/** Selects pods that leave their Vpc through Gateways, with an address that other networks can recognize. It takes precedence over spec.egress of their Subnets. */
+/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets. */
 export type Egress = Resource<'Egress', EgressSpec, EgressStatus>;
 
-/** Gives selected pods of its namespace an additional network interface, or a device as eth0. */
+/** Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0. */
 export type NetworkAttachment = Resource<'NetworkAttachment', NetworkAttachmentSpec, NetworkAttachmentStatus>;
 
-/** Limits what each selected pod sends and receives, and marks what it sends. */
+/** Limits the bandwidth at which each selected pod sends and receives, and can set a DSCP mark on the packets that the pod sends. */
 export type QoSPolicy = Resource<'QoSPolicy', QoSPolicySpec, QoSPolicyStatus>;
 
-/** Interfaces of pods that accept only the traffic that the rules allow. Rules of other groups can name the group, in any namespace. NetworkPolicies add to it: a packet passes if either allows it. */
+/** A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it. */
 export type SecurityGroup = Resource<'SecurityGroup', SecurityGroupSpec, SecurityGroupStatus>;
 
 /** Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time. */
@@ -4473,31 +4473,31 @@ export type MirrorSession = Resource<'MirrorSession', MirrorSessionSpec, MirrorS
 /** A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes. */
 export type LoadBalancerIPPool = Resource<'LoadBalancerIPPool', LoadBalancerIPPoolSpec, LoadBalancerIPPoolStatus>;
 
-/** A physical network that nodes are connected to by a NIC, which becomes the uplink of an Open vSwitch bridge. */
+/** A physical (underlay) network, and the NIC that connects each node to it. Subnetes connects that NIC to an Open vSwitch bridge. */
 export type ProviderNetwork = Resource<'ProviderNetwork', ProviderNetworkSpec, ProviderNetworkStatus>;
 
-/** BGP sessions between nodes and routers, in which the nodes announce addresses of the cluster and learn routes for their Vpcs. */
+/** Configures BGP sessions between nodes and your routers. The nodes announce addresses of the cluster, and can learn routes for the pods' outgoing traffic. */
 export type BGPPeer = Resource<'BGPPeer', BGPPeerSpec, BGPPeerStatus>;
 
-/** Reports to collectors which flows the nodes forward between pods, and to and from them, or what policies decide about them. */
+/** Exports flow records to IPFIX, sFlow or NetFlow collectors. The records describe either the pods' traffic, or the connections that policies allow and drop. */
 export type FlowExport = Resource<'FlowExport', FlowExportSpec, FlowExportStatus>;
 
-/** One node's settings and its state as its agent reports it. It has the Node's name. */
+/** The network settings of one node, and the status that the node's Subnetes agent reports. A NodeNetwork has the same name as its Node. */
 export type NodeNetwork = Resource<'NodeNetwork', NodeNetworkSpec, NodeNetworkStatus>;
 
-/** The addresses that pods of one node received in DNS answers for the domain names in policies, written by the node's agent. */
+/** An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names. */
 export type NodeNames = Resource<'NodeNames', NodeNamesSpec, NodeNamesStatus>;
 
-/** The public keys with which other nodes encrypt to one node, written by the controller. */
+/** An internal object in which the controller publishes a node's WireGuard public keys. Other nodes use the keys to encrypt traffic to that node. */
 export type NodeKey = Resource<'NodeKey', NodeKeySpec, NodeKeyStatus>;
 
-/** The first packets of connections on one node, reported by its agent. The controller creates it while somebody watches flows. */
+/** An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows. */
 export type NodeFlows = Resource<'NodeFlows', NodeFlowsSpec, NodeFlowsStatus>;
 
 /** The settings of the installation. A cluster has one NetworkConfig, named default. */
 export type NetworkConfig = Resource<'NetworkConfig', NetworkConfigSpec, NetworkConfigStatus>;
 
-/** One question to the controller: what happens to a packet, which rows an object has in OVN, or which connections begin. The commands subnetes trace, northbound and flows create it, and the controller deletes it ten minutes later, or a minute after the last reader of flows. */
+/** An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it. */
 export type Inspection = Resource<'Inspection', InspectionSpec, InspectionStatus>;
 
 /** The type of each kind. */
