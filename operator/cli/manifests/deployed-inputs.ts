@@ -6,6 +6,8 @@ import { resolve } from 'node:path';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { type Delivery, deliveriesOf, type Input, sourcesOf } from './folders.ts';
 import { InputReader, type NamedManifest } from './inputs.ts';
+import { isFolder } from './kustomize.ts';
+import { filesOfOtherTools, outsideBootstrap } from './undeployed.ts';
 
 type Results = ReadonlyMap<Input, NamedManifest | Error>;
 
@@ -27,15 +29,40 @@ const keyOf = ({ variables, ...input }: Input): string => JSON.stringify([input,
 
 const pathsOf = (inputs: readonly Input[]): readonly string[] => inputs.flatMap(sourcesOf).map((path) => resolve(path));
 
-/** @param found the plain files and outermost kustomizations of the paths, of which `folders` are the folders */
-export async function readDeployed(found: readonly Input[], folders: readonly string[]): Promise<Deployed> {
+/** @param found the plain files and outermost kustomizations of the paths */
+export async function readDeployed(found: readonly Input[], paths: readonly string[]): Promise<Deployed> {
   const reader = new InputReader();
-  const plain: Results = new Map((await reader.read(found)).map((result, index) => [found[index]!, result]));
+  const all: Results = new Map((await reader.read(found)).map((result, index) => [found[index]!, result]));
+  const folders = paths.filter(isFolder);
+  const outside = outsideBootstrap(all, paths);
+  if (outside.length > 0) {
+    const deployed = await followAll(reader, all, new Set(outside), folders);
+    // A path that was not found may lead to the other inputs, for example through an artifact that is made of them.
+    if (deployed.deliveries.every((each) => each.outside === undefined || each.isOtherRepository)) return deployed;
+  }
+  return followAll(reader, all, new Set(filesOfOtherTools(all, paths)), folders);
+}
+
+/** @param skipped the inputs that count only if another input deploys them */
+async function followAll(
+  reader: InputReader,
+  plain: Results,
+  skipped: ReadonlySet<Input>,
+  folders: readonly string[],
+): Promise<Deployed> {
+  // The admin may have applied variables by hand.
+  const undeployed = [...skipped].flatMap((input) => objectsOf(plain.get(input)!));
   const versionOf = ({ results }: Deployed): string => JSON.stringify([...results.keys()]);
   let deployed: Deployed = { results: plain, deliveries: [] };
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     const previous = deployed;
-    deployed = await follow(reader, plain, folders, [...previous.results.values()].flatMap(objectsOf));
+    deployed = await follow(
+      reader,
+      plain,
+      skipped,
+      folders,
+      [...previous.results.values()].flatMap(objectsOf).concat(undeployed),
+    );
     if (versionOf(deployed) === versionOf(previous)) break;
   }
   return deployed;
@@ -45,13 +72,15 @@ export async function readDeployed(found: readonly Input[], folders: readonly st
 async function follow(
   reader: InputReader,
   plain: Results,
+  skipped: ReadonlySet<Input>,
   folders: readonly string[],
   known: readonly ManifestObject[],
 ): Promise<Deployed> {
   const deliveriesIn = (input: Input, result: NamedManifest | Error): readonly Delivery[] =>
     objectsOf(result).flatMap((object) => deliveriesOf(object, input, folders, known));
+  const starts = [...plain].filter(([input]) => !skipped.has(input));
   const targets = new Map(
-    [...plain].map(([input, result]) => [
+    starts.map(([input, result]) => [
       input,
       new Set(pathsOf(deliveriesIn(input, result).flatMap(({ inputs }) => inputs))),
     ]),
@@ -61,13 +90,14 @@ async function follow(
     parents.some(([other, paths]) => other !== input && paths.has(resolve(input.path)));
   // If the folders deploy each other in a circle, there is no top, and any of them can begin.
   const isCircle = parents.every(([input]) => hasParent(input));
-  const results = new Map([...plain].filter(([input]) => isCircle || !hasParent(input)));
+  const results = new Map(starts.filter(([input]) => isCircle || !hasParent(input)));
   const deliveries: Delivery[] = [];
   const [seen, replaced] = [new Set<string>(), new Set<string>()];
   const isReplaced = (input: Input): boolean => plain.has(input) && replaced.has(resolve(input.path));
 
   const deliver = async (delivery: Delivery): Promise<void> => {
     deliveries.push(delivery);
+    for (const path of delivery.omitted ?? []) replaced.add(resolve(path));
     const inputs = delivery.inputs.filter((input) => !seen.has(keyOf(input)));
     for (const [index, result] of (await reader.read(inputs)).entries()) {
       const input = inputs[index]!;

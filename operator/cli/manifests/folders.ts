@@ -5,6 +5,7 @@ import { groupOf } from '../../../src/manifests/complete.ts';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
 import { applicationsOf } from './application-sets.ts';
+import { isIgnored, isOtherRepository, sourceOf } from './flux-sources.ts';
 import { isComponent, isFolder, kustomizationIn, type Overlay, partsOf } from './kustomize.ts';
 import { type Variables, variablesOf } from './variables.ts';
 
@@ -52,8 +53,11 @@ export interface Delivery {
   readonly inputs: readonly Input[];
   /** Its settings that change the objects, and are not applied here. */
   readonly ignored: readonly string[];
+  /** The files and folders in its path that its source leaves out. */
+  readonly omitted?: readonly string[];
   /** Its path, if that is in none of the folders that the user named. */
   readonly outside?: string;
+  readonly isOtherRepository?: true;
 }
 
 /**
@@ -84,10 +88,21 @@ export function deliveriesOf(
       .flatMap((each) => deliver(each, (folder) => byArgo(folder, each, destination)));
   const { name } = object.metadata;
   switch (`${object.kind}.${groupOf(object)}`) {
-    case 'Kustomization.kustomize.toolkit.fluxcd.io':
-      return deliver(spec, (folder) =>
-        byFlux(folder, spec, isFields(spec.postBuild) ? variablesOf(object, spec.postBuild, known) : undefined),
-      );
+    case 'Kustomization.kustomize.toolkit.fluxcd.io': {
+      const source = sourceOf(object, known);
+      // Among several folders, one may be the other repository.
+      if (roots.length === 1 && isOtherRepository(source, known))
+        return [
+          {
+            inputs: [],
+            ignored: [],
+            outside: `${spec.path ?? './'} of GitRepository ${source?.metadata.name}`,
+            isOtherRepository: true,
+          },
+        ];
+      const variables = isFields(spec.postBuild) ? variablesOf(object, spec.postBuild, known) : undefined;
+      return deliver(spec, (folder) => byFlux(folder, spec, source, variables));
+    }
     case 'Application.argoproj.io':
       return ofApplication(spec);
     case 'ApplicationSet.argoproj.io':
@@ -101,10 +116,15 @@ export function deliveriesOf(
 
 /** Whether a Flux Kustomization inside the folder that it deploys changes that folder. The path `./` is usually that of another repository. */
 const changesOwnFolder = ({ patches, postBuild, components }: Fields, path: string): boolean =>
-  Boolean(patches ?? postBuild ?? components) && !/^[./]*$/.test(path);
+  Boolean(patches ?? postBuild ?? components) && !isTopPath(path);
+
+export const isTopPath = (path: string): boolean => /^[./]*$/.test(path);
+
+export const isFluxKustomization = (object: ManifestObject): boolean =>
+  object.kind === 'Kustomization' && groupOf(object) === 'kustomize.toolkit.fluxcd.io';
 
 /** Such a path counts from the top of the repository, which is `root` or a folder above it. */
-function folderAt(path: string, root: string): string | undefined {
+export function folderAt(path: string, root: string): string | undefined {
   for (let top = resolve(root); ; top = dirname(top)) {
     const folder = join(top, path);
     if (isWithin(folder, root) && isFolder(folder)) return join(root, relative(root, folder));
@@ -112,18 +132,27 @@ function folderAt(path: string, root: string): string | undefined {
   }
 }
 
-function byFlux(folder: string, spec: Fields, variables: Variables | undefined): Delivery {
+function byFlux(
+  folder: string,
+  spec: Fields,
+  source: ManifestObject | undefined,
+  variables: Variables | undefined,
+): Delivery {
   const { targetNamespace: namespace, namePrefix, nameSuffix, patches, commonMetadata } = spec;
   const labels = isFields(commonMetadata) && commonMetadata.labels ? [{ pairs: commonMetadata.labels }] : undefined;
   const components = [spec.components ?? []]
     .flat()
     .map((path) => join(folder, String(path)))
     .filter((path) => !spec.ignoreMissingComponents || isFolder(path));
-  // In a folder without a kustomization, Flux reads only YAML files, and its sources omit the configuration of SOPS.
-  const resources = rootsIn(folder).filter((path) => !/\.json$|(^|\/)\.sops\.yaml$/i.test(path));
+  const top = resolve(folder, relative(join(sep, String(spec.path)), sep));
+  const parts = rootsIn(folder);
+  const omitted = parts.filter((path) => isIgnored(kustomizationIn(path) ?? path, top, source));
+  // In a folder without a kustomization, Flux reads only YAML files.
+  const resources = parts.filter((path) => !/\.json$/i.test(path) && !omitted.includes(path));
   const overlay = { resources, components, namespace, namePrefix, nameSuffix, patches, labels };
   return {
     inputs: overlay.resources.length > 0 ? [{ path: folder, overlay, variables }] : [],
+    omitted,
     ignored: (variables?.unread ?? []).map((source) => `${source} of Flux's postBuild`),
   };
 }

@@ -8,7 +8,7 @@ import { UsageError } from '../errors.ts';
 import { doing } from '../report.ts';
 import { type Input, sourcesOf } from './folders.ts';
 import { build, isFolder, kustomizationIn } from './kustomize.ts';
-import { substituted } from './variables.ts';
+import { substituted } from './substitution.ts';
 
 /** A manifest and its text. */
 export interface NamedManifest extends ManifestFile {
@@ -74,7 +74,7 @@ export class InputReader {
 
 function parsed(input: Input, content: Buffer): NamedManifest {
   const { path: file, namespace, variables } = input;
-  const text = variables ? substituted(decode(file, content), variables) : decode(file, content);
+  const text = variables ? substituted(decode(file, content), variables.values) : decode(file, content);
   const manifest = readManifest(file, text, () => doing(`reading ${shown(file)}`));
   const isBuilt = needsBuild(input);
   const documents = (isBuilt ? atSources(input, manifest.documents) : manifest.documents).map((each) =>

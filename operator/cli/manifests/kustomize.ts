@@ -3,11 +3,12 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { parse } from 'yaml';
 import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
 import { UsageError } from '../errors.ts';
+import { movedKustomization } from './moved-kustomization.ts';
 
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
@@ -60,14 +61,27 @@ export async function build(folder: string, maxBytes: number, overlay?: Overlay)
   if (!overlay) return run(folder, [resolve(folder)], maxBytes);
   const temporary = await realpath(await mkdtemp(join(tmpdir(), 'subnetes-kustomize-')));
   try {
-    const moved = (paths: readonly string[]): readonly string[] => paths.map((path) => relative(temporary, path));
-    const content = { ...overlay, resources: moved(overlay.resources), components: moved(overlay.components) };
+    const content = withOverlay(folder, overlay, temporary);
     await writeFile(join(temporary, 'kustomization.yaml'), JSON.stringify(content));
     // Flux, too, lets a kustomization use files outside its folder.
     return await run(folder, [temporary, '--load-restrictor=LoadRestrictionsNone'], maxBytes);
   } finally {
     await rm(temporary, { recursive: true });
   }
+}
+
+/**
+ * The kustomization to build in the folder `to`. Flux edits a folder's own kustomization instead of using it as a base. Its settings therefore
+ * replace those of the folder, and the folder's namespace, labels and patches also apply to the components that Flux adds.
+ */
+function withOverlay(folder: string, overlay: Overlay, to: string): Fields {
+  const added = movedKustomization(overlay, '.', to);
+  const own = movedKustomization(contentOf(folder), folder, to);
+  if (Object.keys(own).length === 0) return added;
+  const edits = Object.entries(added)
+    .filter(([name, value]) => name !== 'resources' && value !== undefined)
+    .map(([name, value]) => [name, Array.isArray(value) ? [own[name] ?? [], value].flat() : value]);
+  return { ...own, ...Object.fromEntries(edits) };
 }
 
 const builders = [

@@ -16,22 +16,32 @@ import { type Deployed, readDeployed } from './deployed-inputs.ts';
 import { type Input, manifestsBelow, programsBelow, rootsIn, sourcesOf } from './folders.ts';
 import { InputReader, type NamedManifest } from './inputs.ts';
 import { isComponent, isFolder, kustomizationIn } from './kustomize.ts';
+import { hasVariable } from './variables.ts';
 
 export type { NamedManifest };
 
-/** Reads what the paths deploy. @throws UsageError when a path holds nothing, every build fails, or they are too large */
-export async function readManifests(paths: readonly string[]): Promise<readonly NamedManifest[]> {
+/**
+ * Reads what the paths deploy.
+ * @param stops whether the command can't use an object with this finding
+ * @throws UsageError when a path holds nothing, every build fails, or they are too large
+ */
+export async function readManifests(
+  paths: readonly string[],
+  stops: (found: Found) => boolean = ({ severity }) => severity === 'error',
+): Promise<readonly NamedManifest[]> {
   // Among other files, as from a shell's pattern, a kustomization would repeat their objects.
   const [only] = paths.length === 1 ? paths : [];
-  if (only && kustomizationIn(dirname(only)) === normalize(only)) return readManifests([dirname(only)]);
-  const found = paths.flatMap((path) => manifestsIn(path, rootsIn)).map((path): Input => ({ path }));
+  if (only && kustomizationIn(dirname(only)) === normalize(only)) return readManifests([dirname(only)], stops);
+  const found = [...new Set(paths.flatMap((path) => manifestsIn(path, rootsIn)))].map((path): Input => ({ path }));
   const folders = paths.filter(isFolder);
-  const deployed = await readDeployed(found, folders);
+  const deployed = await readDeployed(found, paths);
   const results = withoutUnusedOverlays(deployed.results);
   const failures = [...results.values()].filter((result) => result instanceof Error);
   const messages = [...new Set(failures.map(({ message }) => message))];
   if (failures.length > 0 && failures.length === results.size) throw new UsageError(messages.join('\n'));
-  const manifests = [...results].map(([{ path }, result]) => (result instanceof Error ? unbuilt(path) : result));
+  const manifests = [...results].map(([{ path, variables }, result]) =>
+    result instanceof Error ? unbuilt(path) : withoutUnresolved(result, variables?.unread ?? [], stops),
+  );
   refuseAlternatives(manifests);
   for (const message of messages) progress('error', message);
   const ignored = new Set(deployed.deliveries.flatMap((delivery) => delivery.ignored));
@@ -43,8 +53,32 @@ export async function readManifests(paths: readonly string[]): Promise<readonly 
   const programs = folders.flatMap(programsBelow);
   if (programs.length > 0)
     progress('warning', `not read: ${some(programs)}. If such a file creates objects, name its output too`);
-  if (manifests.some(({ isBuilt }) => isBuilt)) tellUnused(folders, [...results.keys()]);
+  if (found.some((input) => !results.has(input)) || manifests.some(({ isBuilt }) => isBuilt))
+    tellUnused(folders, [...results.keys()], found);
   return manifests;
+}
+
+/** Leaves out the objects that are invalid only because the values of their variables are in the `unread` Secrets or ConfigMaps. */
+function withoutUnresolved(
+  manifest: NamedManifest,
+  unread: readonly string[],
+  stops: (found: Found) => boolean,
+): NamedManifest {
+  if (unread.length === 0) return manifest;
+  const unresolved = manifest.documents.filter((document) => {
+    const about = document.object;
+    const errors = hasVariable(about, '') ? fieldFindings(document).filter((each) => stops({ ...each, about })) : [];
+    return (
+      errors.length > 0 &&
+      errors.every(({ field = '', cause }) => cause !== 'missing' && cause !== 'unknown' && hasVariable(about, field))
+    );
+  });
+  for (const { object } of unresolved)
+    progress(
+      'warning',
+      `${nameOf(object)} is left out, because it needs variables of ${some(unread)}: pass the unencrypted manifest with these variables as a further path`,
+    );
+  return { ...manifest, documents: manifest.documents.filter((each) => !unresolved.includes(each)) };
 }
 
 const unbuilt = (file: string): NamedManifest => ({
@@ -114,11 +148,15 @@ function refuseAlternatives(manifests: readonly NamedManifest[]): void {
     }
 }
 
-/** Names the folders with manifests of which the kustomization above them uses nothing. */
-function tellUnused(roots: readonly string[], inputs: readonly Input[]): void {
-  const used = new Set(inputs.flatMap(sourcesOf).map((path) => resolve(isFolder(path) ? path : dirname(path))));
+/** Names the folders with manifests of which nothing is used, and the skipped files beside used ones. */
+function tellUnused(roots: readonly string[], inputs: readonly Input[], found: readonly Input[]): void {
+  const sources = new Set(inputs.flatMap((input) => [input.path, ...sourcesOf(input)]).map((path) => resolve(path)));
+  const used = new Set([...sources].map((path) => (isFolder(path) ? path : dirname(path))));
+  const files = found
+    .map(({ path }) => path)
+    .filter((path) => isFile(path) && !sources.has(resolve(path)) && used.has(resolve(dirname(path))));
   const all = new Set(roots.flatMap((root) => manifestsBelow(root)).map((file) => dirname(file)));
-  const unused = [...all].filter((folder) => !used.has(resolve(folder)) && !isComponent(folder));
+  const unused = [...all].filter((folder) => !used.has(resolve(folder)) && !isComponent(folder)).concat(files);
   if (unused.length > 0)
     progress('warning', `no kustomization deploys ${some(unused)}: name such a folder if it should be read`);
 }
@@ -167,7 +205,7 @@ export const isFatal = ({ severity, cause, about }: Found): boolean =>
 
 /** The objects of every manifest below the paths, without empty values. @throws UsageError when one cannot be read */
 export async function readObjects(paths: readonly string[], namespace?: string): Promise<readonly ManifestObject[]> {
-  return objectsIn(await readManifests(paths), namespace);
+  return objectsIn(await readManifests(paths, isFatal), namespace);
 }
 
 /** The same for manifests that are read already. */

@@ -12,7 +12,7 @@ import { UsageError } from '../errors.ts';
 import { usualNetwork } from '../install/usual-network.ts';
 import { tellReach } from '../reach.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
-import { objectsIn, readManifests, tellUnbuilt } from './manifest-files.ts';
+import { isFatal, objectsIn, readManifests, tellUnbuilt } from './manifest-files.ts';
 
 export type { PluginName };
 
@@ -31,7 +31,7 @@ export async function migrate(plugin: PluginName, paths: readonly string[], flag
     podCidrs: networks('--pod-cidrs', flags.podCidrs),
     joinCidrs: networks('--join-cidrs', flags.joinCidrs),
   };
-  const manifests = await readManifests(paths);
+  const manifests = await readManifests(paths, isFatal);
   const input = objectsIn(manifests, flags.namespace);
   const texts = manifests
     .filter(({ documents }) => documents.length === 0)

@@ -1,12 +1,13 @@
 /** The variables that Flux replaces after a build: `spec.postBuild` of its Kustomization. */
-import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { type ManifestObject, stepsOf } from '../../../src/manifests/documents.ts';
 import { type Fields, isFields } from '../../../src/manifests/server/shape.ts';
+import { referenced } from './flux-sources.ts';
 
 export interface Variables {
   /** The namespace and name of the Kustomization. */
   readonly owner: string;
   readonly values: Fields;
-  /** The Secrets, and the ConfigMaps that the files lack. */
+  /** The Secrets and ConfigMaps that SOPS has encrypted, or that the files lack. */
   readonly unread: readonly string[];
 }
 
@@ -16,15 +17,12 @@ export function variablesOf(
   { substitute, substituteFrom }: Fields,
   objects: readonly ManifestObject[],
 ): Variables {
+  const unencrypted = objects.filter(({ sops }) => !sops);
   const values = {};
   const unread: string[] = [];
   for (const { kind, name } of [substituteFrom].flat().filter(isFields)) {
-    const named = objects.filter((each) => each.kind === kind && each.metadata.name === name);
-    // Flux looks in the Kustomization's namespace. A manifest without a namespace may be applied to any.
-    const source =
-      named.find((each) => each.metadata.namespace === metadata.namespace) ??
-      named.find((each) => !each.metadata.namespace || !metadata.namespace);
-    if (kind === 'ConfigMap' && isFields(source?.data)) Object.assign(values, source.data);
+    const source = referenced({ kind, name, namespace: metadata.namespace }, unencrypted);
+    if (source) Object.assign(values, entriesOf(source));
     else unread.push(`${kind} ${name}`);
   }
   return {
@@ -34,18 +32,23 @@ export function variablesOf(
   };
 }
 
-/** Replaces variables and their defaults in the output of kustomize. A variable without either stays, so that messages show its name. */
-export function substituted(text: string, { values }: Variables): string {
-  const replace = (whole: string, name: string | undefined, fallback: string | undefined): string => {
-    if (name === undefined) return '$';
-    return Object.hasOwn(values, name)
-      ? String(values[name]).replaceAll('\n', '') || (fallback ?? '')
-      : (fallback ?? whole);
-  };
-  const isExempt = (object: string): boolean =>
-    /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: disabled$/m.test(object);
-  return text
-    .split(/^(?=---$)/m)
-    .map((object) => (isExempt(object) ? object : object.replace(/\$\$|\$\{(\w+)(?::?[=-]([^{}\n]*))?\}/g, replace)))
-    .join('');
+function entriesOf({ kind, data, stringData }: ManifestObject): Fields {
+  const entries = isFields(data) ? data : {};
+  if (kind !== 'Secret') return entries;
+  const decoded = Object.entries(entries).map(([name, value]) => [
+    name,
+    Buffer.from(String(value), 'base64').toString(),
+  ]);
+  return { ...Object.fromEntries(decoded), ...(isFields(stringData) ? stringData : {}) };
+}
+
+/** Whether a variable is left in a field, or in its nearest parent that exists. */
+export function hasVariable(object: ManifestObject, field: string): boolean {
+  let value: unknown = object;
+  for (const step of stepsOf(field)) {
+    const next: unknown = Reflect.get(Object(value), step);
+    if (next === undefined) break;
+    value = next;
+  }
+  return JSON.stringify(value).includes('${');
 }

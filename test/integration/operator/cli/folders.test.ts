@@ -163,6 +163,90 @@ describe('a folder of manifests', function () {
     assert.deepEqual(planned(said), ['default/blue', 'default/red'], said);
   });
 
+  it("has Flux's settings in its own kustomization, and not on top of it", async () => {
+    await write({
+      'flux.yaml': flux('web', 'path: ./web, namePrefix: new-, components: [../extra]'),
+      'web/kustomization.yaml': JSON.stringify({
+        namespace: 'shop',
+        namePrefix: 'old-',
+        resources: ['closed.yaml'],
+        patches: [{ path: 'closed.yaml' }],
+        configMapGenerator: [{ name: 'settings', files: ['a.env', 'key=a.env'], envs: ['a.env'] }],
+      }),
+      'web/closed.yaml': closed,
+      'web/a.env': 'A=1',
+      'extra/kustomization.yaml': 'kind: Component\nresources: [extra.yaml]',
+      'extra/extra.yaml': closed.replace('closed', 'extra'),
+    });
+    const said = run('plan .');
+    assert.deepEqual(planned(said), ['shop/new-closed', 'shop/new-extra'], said);
+  });
+
+  it("is read without what Flux's source leaves out, and without the paths of other repositories", async () => {
+    const repository = (name: string, spec: string) =>
+      object('source.toolkit.fluxcd.io/v1', 'GitRepository', name, spec);
+    const from = (name: string) =>
+      flux(name, `path: ./apps, targetNamespace: ${name}, sourceRef: {kind: GitRepository, name: ${name}}`);
+    const files = ['a', 'b.draft', 'kept.draft', 'old/c', 'web/old/d', 'web/e', 'f'];
+    await write({
+      'flux.yaml': [
+        repository('flux-system', 'url: "ssh://git@git.example/team/fleet.git"'),
+        repository('same', 'url: "https://git.example/team/fleet", ignore: /apps/f.yaml'),
+        repository('other', 'url: "https://git.example/team/private"'),
+        ...['same', 'other'].map(from),
+      ].join('---\n'),
+      '.sourceignore': '# Not ready\n*.draft.yaml\n!kept.*\n/apps/old/\n',
+      'apps/web/.sourceignore': '/e.yaml\r\n',
+      ...Object.fromEntries(
+        files.map((name) => [`apps/${name}.yaml`, closed.replace('closed', name.replace(/\W/g, '-'))]),
+      ),
+    });
+    const said = run('plan .');
+    assert.deepEqual(planned(said), ['same/a', 'same/kept-draft', 'same/web-old-d'], said);
+    assert.match(said, /also deploys \.\/apps of GitRepository other/);
+  });
+
+  it('is read from the folder at which Flux begins, without the files of other tools', async () => {
+    await write({
+      'cluster/sync.yaml': flux('flux-system', 'path: ./cluster'),
+      'cluster/web.yaml': flux('web', 'path: ./web, targetNamespace: web'),
+      'web/closed.yaml': closed,
+      'web/self.yaml': flux('self', 'path: ./web'),
+      'disabled/flux.yaml': flux('old', 'path: ./disabled/app, targetNamespace: old'),
+      'disabled/app/closed.yaml': closed,
+      'ansible/play.yaml': '- hosts: all',
+    });
+    const said = run('plan .');
+    assert.deepEqual(planned(said), ['web/closed'], said);
+    assert.match(said, /no kustomization deploys ansible, disabled/);
+    assert.deepEqual(planned(run('plan . disabled')), ['old/closed', 'web/closed']);
+    await rm(join(cwd, 'cluster/sync.yaml'));
+    assert.deepEqual(planned(run('plan .')), ['old/closed', 'web/closed']);
+    assert.match(run('lint . ansible'), /^1 .*play\.yaml/s);
+  });
+
+  it('is read without the objects that need an encrypted variable, until the Secret is given', async () => {
+    const secret = (rest: string) => `{apiVersion: v1, kind: Secret, metadata: {name: vars}, ${rest}}`;
+    const policy = (name: string, port: string) =>
+      object(
+        'networking.k8s.io/v1',
+        'NetworkPolicy',
+        name,
+        `podSelector: {}, ingress: [{ports: [{port: 1, endPort: "${port}"}]}]`,
+      );
+    await write({
+      'k8s/flux.yaml': flux('web', 'path: ./k8s/web, postBuild: {substituteFrom: [{kind: Secret, name: vars}]}'),
+      'k8s/vars.yaml': secret('stringData: {PORT: ENC}, sops: {version: 3}'),
+      'k8s/web/all.yaml': [closed, ban, policy('ports', `\${PORT}`)].join('---\n'),
+      'clear.yaml': secret(`data: {PORT: ${btoa('80')}}`),
+    });
+    for (const command of ['lint', 'migrate cilium'])
+      assert.match(run(`${command} k8s`), /^0 .*ports is left out, because it needs variables of Secret vars/s);
+    assert.deepEqual(planned(run('plan k8s clear.yaml')), ['default/closed', 'default/ports']);
+    await write({ 'k8s/web/wrong.yaml': policy('wrong', 'many') });
+    assert.match(run('lint k8s'), /^1 .*wrong\.yaml/s);
+  });
+
   it('is read without an overlay that Flux does not deploy, and without a part that cannot be built', async () => {
     await write({
       'flux.yaml': [flux('keys', 'path: ./keys'), flux('web', 'path: ./live')].join('---\n'),

@@ -1,0 +1,61 @@
+/** Finds the parts of a Flux repository that Flux never reads: disabled applications, templates, and the YAML files of other tools. */
+import { dirname } from 'node:path';
+import { isFields } from '../../../src/manifests/server/shape.ts';
+import { folderAt, type Input, isFluxKustomization, isTopPath, isWithin } from './folders.ts';
+import type { NamedManifest } from './inputs.ts';
+
+type Results = ReadonlyMap<Input, NamedManifest | Error>;
+
+/** The paths of the Flux Kustomizations in a manifest. */
+function fluxPaths(result: NamedManifest | Error): readonly string[] {
+  const objects = result instanceof Error ? [] : result.documents.map(({ object }) => object);
+  return objects.filter(isFluxKustomization).map(({ spec }) => (isFields(spec) ? String(spec.path ?? '') : ''));
+}
+
+/** The inputs outside the folders that `startsIn` finds, in each of the user's paths that contains them. A further path brings an input back. */
+function unreadInputs(
+  plain: Results,
+  paths: readonly string[],
+  startsIn: (root: string) => readonly string[],
+): readonly Input[] {
+  const roots = paths.map((root) => ({ root, starts: startsIn(root) }));
+  return [...plain.keys()].filter(({ path }) =>
+    roots
+      .filter(({ root }) => isWithin(path, root))
+      .every(({ starts }) => starts.length > 0 && !starts.some((start) => isWithin(path, start))),
+  );
+}
+
+/** The inputs outside the folders at which Flux begins. Such a folder has a Kustomization that deploys it, as "flux bootstrap" writes one. */
+export function outsideBootstrap(plain: Results, paths: readonly string[]): readonly Input[] {
+  const startsIn = (root: string): readonly string[] => {
+    const targets = [...plain].flatMap(([input, result]) =>
+      fluxPaths(result)
+        .filter((path) => !isTopPath(path))
+        .flatMap((path) => folderAt(path, root) ?? [])
+        .map((folder) => ({ folder, isOwn: isWithin(input.path, folder) })),
+    );
+    // An application may deploy its own folder too, but then another Kustomization deploys it first.
+    const hasParent = (start: string): boolean =>
+      targets.some(({ folder, isOwn }) => !isOwn && isWithin(start, folder));
+    return targets.filter(({ folder, isOwn }) => isOwn && !hasParent(folder)).map(({ folder }) => folder);
+  };
+  // `migrate` also looks at files without objects, such as the values of a plugin's chart.
+  const hasContent = (result: NamedManifest | Error): boolean =>
+    result instanceof Error || result.documents.length + result.unreadable.length > 0;
+  return unreadInputs(plain, paths, startsIn).filter((input) => hasContent(plain.get(input)!));
+}
+
+/** The files of a Flux repository that do not look like manifests, unless they are beside a Flux Kustomization or below its folder. */
+export function filesOfOtherTools(plain: Results, paths: readonly string[]): readonly Input[] {
+  const startsIn = (root: string): readonly string[] =>
+    [...plain]
+      .filter(([{ path }, result]) => isWithin(path, root) && fluxPaths(result).length > 0)
+      .map(([{ path }]) => dirname(path));
+  const isForeign = (result: NamedManifest | Error): boolean =>
+    !(result instanceof Error) &&
+    result.documents.length === 0 &&
+    result.unreadable.length > 0 &&
+    (!/\bmetadata\b/.test(result.text) || result.text.includes('{{'));
+  return unreadInputs(plain, paths, startsIn).filter((input) => isForeign(plain.get(input)!));
+}
