@@ -4,6 +4,7 @@ import { firstNames } from '../../../src/model/verdict.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { parseCidr } from '../../../src/net/cidr.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
+import { calicoAddressWarning } from '../cluster/calico-address.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { controllerReplicas, mayHoldDatabases, nodeNames } from '../cluster/node-states.ts';
 
@@ -32,9 +33,18 @@ export const riskObjects = (
 
 /** A sentence with cause and cure for each risk. */
 export const risksOf = (facts: RiskFacts): readonly string[] =>
-  [singleController, singleMember, gatewayFailover, unguardedTunnels, unrecordedRouters, crashingSwitches].flatMap(
-    (check) => check(facts) ?? [],
-  );
+  [
+    singleController,
+    singleMember,
+    gatewayFailover,
+    unguardedTunnels,
+    unrecordedRouters,
+    crashingSwitches,
+    calicoAddress,
+  ].flatMap((check) => check(facts) ?? []);
+
+const calicoAddress = ({ nodes, nodeNetworks }: RiskFacts): string | undefined =>
+  calicoAddressWarning(nodes, nodeNetworks);
 
 const namesOf = (objects: readonly (Gateway | Subnet | NodeNetwork)[]): string =>
   firstNames(objects.map(({ metadata }) => metadata.name));

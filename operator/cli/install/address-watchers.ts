@@ -1,11 +1,12 @@
-/** Checks for the distributions that react when Subnetes gives a node further addresses. Linux can't hide these addresses from them. */
+/** Checks for the programs that react when Subnetes gives a node further addresses. Linux can't hide these addresses from them. */
 import { systemNamespace } from '../../../src/api/index.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { parseCidr } from '../../../src/net/cidr.ts';
 import { internalRanges } from '../../../src/net/internal-ranges.ts';
 import { defaultImage, type InstallSettings } from '../../install/settings.ts';
 import type { Api } from '../cluster/api.ts';
-import type { NodeObject } from '../cluster/cluster-facts.ts';
+import { pinCalicoAddress } from '../cluster/calico-address.ts';
+import type { ClusterFacts, NodeObject } from '../cluster/cluster-facts.ts';
 import { hasLabel, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
 import { podObject, reached } from '../cluster/temporary-pods.ts';
 import type { Patience } from '../cluster/waiting.ts';
@@ -27,6 +28,17 @@ export function talosFindings(nodes: readonly NodeObject[], joinCidrs: readonly 
   if (affected.length === 0) return [];
   const message = `Talos would prefer an address of Subnetes to the present one of ${nodeNames(affected)}: make sure that the machine configuration has the nodes' network in nodeIP.validSubnets and in etcd's advertisedSubnets`;
   return [{ check: 'ranges', level: 'warning', message }];
+}
+
+/** By default, a running Calico moves to the address of the node's newest interface. */
+export function calicoFindings({ daemonSets }: ClusterFacts): readonly Finding[] {
+  return daemonSets
+    .filter((name) => name.endsWith('/calico-node'))
+    .map((name) => ({
+      check: 'other-network',
+      level: 'warning',
+      message: `if DaemonSet ${name} stays, Calico may take an address of Subnetes for the address of its node: first ${pinCalicoAddress}`,
+    }));
 }
 
 const lockFolder = `${snapData}/var/lock`;

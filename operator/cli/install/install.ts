@@ -21,7 +21,7 @@ import { Retries } from '../cluster/retries.ts';
 import { isCurable, UsageError } from '../errors.ts';
 import { kindSchemas } from '../kind-schemas.ts';
 import { type Format, progress, result } from '../report.ts';
-import { microK8sProblem, talosFindings } from './address-watchers.ts';
+import { calicoFindings, microK8sProblem, talosFindings } from './address-watchers.ts';
 import { type Applied, applyAll } from './apply.ts';
 import { checksumAdvice, datapathFindings } from './datapath.ts';
 import { apiServerOf, defaultRanges, detectedNetwork } from './detected-settings.ts';
@@ -103,6 +103,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...(flannel?.findings ?? []),
       ...preflight(facts, rangesOf(facts, settings)),
       ...leftoverFindings(facts),
+      ...calicoFindings(facts),
       ...talosFindings(facts.nodes, rangesOf(facts, settings).joinCidrs),
       ...settingsFindings(facts, settings),
       ...placementFindings(facts.nodes, settings),

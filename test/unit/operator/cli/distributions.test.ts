@@ -1,7 +1,7 @@
 // What the installer chooses on each distribution. The Nodes have the marks that the distributions' sources give them; none was run.
 import assert from 'node:assert/strict';
 import type { ClusterFacts, NodeObject } from '../../../../operator/cli/cluster/cluster-facts.ts';
-import { talosFindings } from '../../../../operator/cli/install/address-watchers.ts';
+import { calicoFindings, talosFindings } from '../../../../operator/cli/install/address-watchers.ts';
 import { apiServerOf, detectedNetwork } from '../../../../operator/cli/install/detected-settings.ts';
 import { distributionOf } from '../../../../operator/cli/install/distributions.ts';
 import { leftoverFindings } from '../../../../operator/cli/install/leftovers.ts';
@@ -71,6 +71,12 @@ describe('the installer on a distribution', () => {
         '100.64.0.0/16',
       ]).length;
     assert.deepEqual(['10.0.0.1', '192.168.0.1', '2001:db8::1', 'fdee::1'].map(warnings), [0, 1, 0, 1]);
+  });
+
+  it("warns of a running Calico's address detection", () => {
+    const [finding] = calicoFindings({ ...cluster(), daemonSets: ['calico-system/calico-node'] });
+    assert.match(finding?.message ?? '', /calico-system.calico-node.*kubernetes-internal-ip/);
+    assert.deepEqual(calicoFindings(cluster()), []);
   });
 
   it('notices the marks and taints of a former plugin', () => {

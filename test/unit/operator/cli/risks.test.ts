@@ -28,6 +28,22 @@ describe('the risks in subnetes status', () => {
     assert.match(risks({ settings: { ovn: named } }), /placed on one node/);
   });
 
+  it('name nodes on which Calico has detected an address of Subnetes', () => {
+    const attachments = [{ addresses: ['100.64.0.2', 'fd00:100:64::2'] }];
+    const detected = (version: number, address: string) =>
+      risks({
+        nodes: [{ metadata: { name: 'n1', annotations: { [`projectcalico.org/IPv${version}Address`]: address } } }],
+        nodeNetworks: [object('n1', {}, { attachments })],
+      });
+    for (const said of [
+      detected(4, '100.64.0.2/16'),
+      detected(6, 'fd00:100:64::2/112'),
+      detected(6, 'fdc7:9b1e:5ad2:2::1/126'),
+    ])
+      assert.match(said, /Calico has taken .* node n1: .*kubernetes-internal-ip/);
+    assert.equal(detected(4, '10.0.0.1/24'), '');
+  });
+
   it('name Gateways that cannot fail over, or only slowly', () => {
     const gateways = (replicas: number, standby: number): RiskFacts['gateways'] => [
       object('edge', { placement: { replicas } }, { activeNode: 'n1', standby }),

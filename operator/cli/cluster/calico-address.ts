@@ -1,0 +1,29 @@
+/** Notices when Calico has taken an address of Subnetes for the address of its node. Calico publishes its choice on the Node. */
+import type { NodeNetwork } from '../../../src/api/index.ts';
+import { parseAddress } from '../../../src/net/address.ts';
+import { isInRanges, networkOfOne, parseCidrs } from '../../../src/net/cidr.ts';
+import { internalRanges } from '../../../src/net/internal-ranges.ts';
+import type { NodeObject } from './cluster-facts.ts';
+import { nodeNames } from './node-states.ts';
+
+const annotations = ['projectcalico.org/IPv4Address', 'projectcalico.org/IPv6Address'];
+
+/** How to keep Calico from choosing the newest interface. */
+export const pinCalicoAddress =
+  "set IP_AUTODETECTION_METHOD and IP6_AUTODETECTION_METHOD of calico-node to kubernetes-internal-ip (with Calico's operator: nodeAddressAutodetectionV4 and V6 to {kubernetes: NodeInternalIP})";
+
+/** A warning with cause and fix, if any node is affected. */
+export function calicoAddressWarning(
+  nodes: readonly NodeObject[],
+  networks: readonly NodeNetwork[],
+): string | undefined {
+  const attachments = new Map(networks.map(({ metadata, status }) => [metadata.name, status?.attachments]));
+  const cables = parseCidrs(Object.values(internalRanges.nodeCables));
+  const affected = nodes.filter(({ metadata }) => {
+    const joined = (attachments.get(metadata.name) ?? []).flatMap(({ addresses = [] }) => addresses);
+    const ours = [...joined.flatMap((text) => parseAddress(text) ?? []).map(networkOfOne), ...cables];
+    return annotations.some((key) => isInRanges(ours, metadata.annotations?.[key]?.split('/')[0] ?? ''));
+  });
+  if (affected.length === 0) return undefined;
+  return `Calico has taken an address of Subnetes for the address of ${nodeNames(affected)}: ${pinCalicoAddress}. If Calico is gone, remove the Node annotations ${annotations.join(' and ')}`;
+}
