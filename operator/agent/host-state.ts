@@ -4,7 +4,9 @@ import { isLinkDevice, isRoutedDevice } from '../../src/kernel/marks.ts';
 import type { Log } from '../../src/log.ts';
 import { hybridDevice } from '../../src/net/hybrid.ts';
 import type { HostFacts } from '../../src/node/facts.ts';
+import { dnsCacheDevice } from '../../src/node/names/dns-cache.ts';
 import { equal } from '../../src/store/equal.ts';
+import { DockerNetworks } from './docker-networks.ts';
 import { isHostInterfaceName } from './host/host-interface-name.ts';
 import { gather, Retrigger } from './host/retrigger.ts';
 import { type Server, ServerAddresses } from './host/server-addresses.ts';
@@ -29,12 +31,14 @@ export class HostState {
   readonly #options: HostStateOptions;
   readonly #due: Retrigger;
   readonly #servers = new ServerAddresses(() => this.look());
+  readonly #docker: DockerNetworks;
   #facts: HostFacts;
   #retry: NodeJS.Timeout | undefined;
 
   constructor(options: HostStateOptions) {
     this.#options = options;
     this.#facts = options.initial;
+    this.#docker = new DockerNetworks(options.log);
     this.#due = new Retrigger(() => this.read(), {
       gatherMs: gather.atLeisure,
       onError: (error) => options.log.warn("cannot read the node's addresses and routes", { error }),
@@ -82,7 +86,9 @@ export class HostState {
         .sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)),
       hasUnreadRoutes: isPartial,
       serverAddresses: this.#servers.of(this.#options.servers()),
+      dnsCacheAddresses: (links.get(dnsCacheDevice)?.addresses ?? []).map((cidr) => cidr.replace(/\/.*/, '')).sort(),
     });
+    this.set({ masqueradedNetworks: await this.#docker.read([...links.keys()].filter(isOwn)) });
   }
 
   /** Resolves when nothing is under way any more. */

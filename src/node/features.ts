@@ -16,6 +16,7 @@ import { sharedLimitsHealth } from './host/shared-limits.ts';
 import { hybridHealth } from './hybrid/device.ts';
 import { kernelHealth } from './kernel-features.ts';
 import { mirrorsHealth } from './mirrors/health.ts';
+import { dnsCacheHealth } from './names/dns-cache.ts';
 import { probeSteeringHealth } from './node-links/probe-steering.ts';
 import { chainedPluginsHealth } from './pods/chained-plugins.ts';
 import { podMtuHealth } from './pods/outdated-mtu.ts';
@@ -39,6 +40,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   clustersHealth,
   mirrorsHealth,
   qosHealth,
+  dnsCacheHealth,
   probeSteeringHealth,
   sharedLimitsHealth,
   chainedPluginsHealth,

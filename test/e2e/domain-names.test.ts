@@ -108,6 +108,22 @@ describe('policies with domain names', function () {
     await cluster?.down();
   });
 
+  it('report a NodeLocal DNSCache that pods can use only at its link-local address', async () => {
+    const ip = (line: string) => cluster.fromNode('n2')('ip', line.split(' '));
+    const reports = (reason: string) =>
+      cluster.wait('cnp/firewall', `jsonpath={.status.conditions[?(@.type=="Accepted")].reason}=${reason}`);
+    // Not every kernel has dummy interfaces.
+    await ip('link add nodelocaldns type bridge');
+    try {
+      await ip('address add 169.254.20.10/32 dev nodelocaldns');
+      await reports('NamesUnknown');
+      assert.match(await cluster.kubectl('get', 'cnp/firewall', '-o', 'json'), /node n2 listens only on 169.254.20.10/);
+    } finally {
+      await ip('link delete nodelocaldns');
+    }
+    await reports('Accepted');
+  });
+
   it('allow the first packet after an answer, over IPv4 and IPv6, whether the answer came by UDP or TCP', async () => {
     const [few, many] = [fresh(5), fresh(20)];
     assert.deepEqual(await connect(client, many), allOk(many));

@@ -7,11 +7,11 @@ import { internalRanges } from '../../net/internal-ranges.ts';
 import type { World } from '../../store/store.ts';
 import { forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
-import type { AgentInputs } from '../facts.ts';
+import { type AgentInputs, local } from '../facts.ts';
 import { nodeEgress } from './node-egress.ts';
 
 /**
- * Pairs of client and destination that another program, such as Docker, has masqueraded to the node's own address. A connection is translated only
+ * Pairs of client and destination that another program, such as podman, has masqueraded to the node's own address. A connection is translated only
  * once. So the node drops the packet that shows this, and hides the client first when it tries again.
  */
 const masqueraded = (family: Family): string => `masqueraded-${family}`;
@@ -41,6 +41,12 @@ export function forwardedClientChains(world: World<AgentInputs>, node: string): 
         `oifname "${device}" meta nfproto ${family} meta iif != 0 ${isMarked} ${hide} fully-random`,
         `oifname "${device}" meta iif != 0 ${ip} saddr . ${ip} daddr @${masqueraded(family)} ${hide} fully-random`,
       );
+      // Docker's networks are known in advance, so their first packet is not lost.
+      for (const network of world.get('Host', local)?.masqueradedNetworks ?? [])
+        if (parseCidr(network.cidr)?.family === family)
+          hiding.push(
+            `iifname "${network.bridge}" oifname "${device}" ${ip} saddr ${network.cidr} ${hide} fully-random`,
+          );
       // OVN undoes its translation on this node only, so the answers of a ClusterIP must come back here.
       const services = world.derive(nodeEgress, node)?.families.find((each) => each.family === family)?.services ?? [];
       if (services.length > 0)

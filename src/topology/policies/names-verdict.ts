@@ -6,7 +6,7 @@ import type { ClusterNetworkPolicyFacts } from '../../model/policies/cluster-net
 import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
 import { mostAddressesOfName } from '../../model/policies/domain-names.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
-import type { World } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { isFull } from '../names/learned-addresses.ts';
 import { clusterServices } from '../services/cluster-services.ts';
 import { dnsService, nodesBeforeNames, nodesWithoutNames } from '../services/dns-service.ts';
@@ -60,8 +60,29 @@ export function namesFinding(world: World<Inputs>, policy: ClusterNetworkPolicyF
       whole: false,
       message: `In effect, but on node ${some(nodes)} domain names allow only addresses that pods on other nodes asked for: the agent there does not read DNS answers. See its log: ${agentLog}`,
     };
+  const cached = world.derive(nodesWithSeparateCache, '');
+  if (cached[0] !== undefined)
+    return {
+      whole: false,
+      message: `In effect, but NodeLocal DNSCache on node ${some(cached)} listens only on ${world.derive(separateCache, cached[0])}, and Subnetes learns no addresses from DNS queries that pods send there. Set the kubelet's clusterDNS to the ClusterIP of Service ${key}, add that ClusterIP to the cache's addresses, and recreate the pods.`,
+    };
   return undefined;
 }
+
+/** The addresses of a node's DNS cache, if none is a ClusterIP of cluster DNS. Pods can use such a cache only by bypassing the agent. */
+const separateCache: Derivation<Inputs, string | undefined> = {
+  name: 'separateCache',
+  compute(world, node) {
+    const addresses = world.get('NodeNetwork', node)?.dnsCacheAddresses;
+    const clusterIPs = world.get('Service', dnsService(world))?.clusterIPs ?? [];
+    return addresses?.some((address) => clusterIPs.includes(address)) ? undefined : addresses?.join(' and ');
+  },
+};
+
+const nodesWithSeparateCache: Derivation<Inputs, readonly string[]> = {
+  name: 'nodesWithSeparateCache',
+  compute: (world) => world.derive(ownNodes, '').filter((node) => world.derive(separateCache, node)),
+};
 
 const agentLog = 'kubectl -n subnetes-system logs -l app.kubernetes.io/component=agent';
 

@@ -98,6 +98,13 @@ describe('ClusterNetworkPolicies', () => {
     assert.deepEqual([said()?.status, said()?.reason], ['False', 'NamesUnknown'], 'pods there may not ask it yet');
     put({ kind: 'NodeNames', metadata: { name: 'n2' }, spec: { names } });
     assert.deepEqual(said(), { status: 'True', reason: 'Accepted', message: '' });
+    const cache = (...dnsCacheAddresses: string[]) =>
+      put({ kind: 'NodeNetwork', metadata: { name: 'n2' }, spec: {}, status: { dnsCacheAddresses } });
+    cache('169.254.20.10', 'fd00::a');
+    assert.deepEqual([said()?.status, said()?.reason], ['True', 'NamesUnknown']);
+    assert.match(said()?.message ?? '', /DNSCache on node n2 listens only on 169.254.20.10 and fd00::a.*clusterDNS/);
+    cache('169.254.20.10', ...clusterIPs);
+    assert.equal(said()?.reason, 'Accepted');
     const many = Array.from({ length: mostAddressesOfName }, (_, index) => `198.18.${index >> 8}.${index & 255}`);
     put({ kind: 'NodeNames', metadata: { name: 'n2' }, spec: { names: { 'example.com': many } } });
     assert.match(said()?.message ?? '', /example\.com has more than 1024 addresses on node n2/);

@@ -146,6 +146,7 @@ describe("an agent's report on its node", () => {
       privateProbes: undefined,
       awaitsTunnels: undefined,
       bandwidthPlugin: undefined,
+      dnsCacheAddresses: undefined,
       mirrors: undefined,
       flowExports: undefined,
       bgp: undefined,
