@@ -10500,6 +10500,15 @@ spec:
                       - address
                       - mac
                   x-kubernetes-list-type: atomic
+                dnsCacheAddresses:
+                  type: array
+                  description: The addresses on which NodeLocal DNSCache listens on this node. Policies with domain names report a cache that does not listen on the ClusterIP of cluster DNS.
+                  maxItems: 8
+                  items:
+                    type: string
+                    description: An IPv4 or IPv6 address.
+                    maxLength: 39
+                  x-kubernetes-list-type: atomic
                 hostNetworks:
                   type: array
                   description: The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.

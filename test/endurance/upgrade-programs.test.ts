@@ -1,4 +1,4 @@
-// The controller and agents of commit 08fcdc4 are replaced by the present ones, while UDP streams of 100 packets a second take every path.
+// The controller and agents of an earlier release are replaced by the present ones, while UDP streams of 100 packets a second take every path.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run as runProgram } from '../../tools/command.ts';
@@ -46,18 +46,23 @@ const objects = [
   }),
 ];
 
-describe('replacing the controller and agents of the last release', function () {
+describe('replacing the controller and agents of an earlier release', function () {
   this.timeout(600_000);
   let cluster: Cluster;
   const streams = new Map<string, Stream>();
 
-  after(async () => {
+  afterEach(async () => {
     await Promise.all([...streams.values()].map((stream) => stream.stop()));
+    streams.clear();
     await cluster?.down();
   });
 
-  it('loses no packet', async () => {
-    const dist = join(await builtRelease(2, console.log), 'dist');
+  it('loses no packet from 0.1.0 (late)', async () => assertLossless(await builtRelease(2, console.log)));
+
+  it('loses no packet from 0.3.0', async () => assertLossless(await builtRelease(4, console.log, { images: false })));
+
+  async function assertLossless(release: string): Promise<void> {
+    const dist = join(release, 'dist');
     cluster = await Cluster.up({
       external: true,
       controller: { bundle: join(dist, 'controller.js') },
@@ -134,5 +139,5 @@ describe('replacing the controller and agents of the last release', function () 
     }
     assert.deepEqual(lost, {});
     if (!kernelDatapath) await startPods();
-  });
+  }
 });

@@ -3254,6 +3254,10 @@ export interface NodeNetworkStatus {
    */
   readonly foreignAddresses?: readonly NodeNetworkForeignAddress[];
   /**
+   * The addresses on which NodeLocal DNSCache listens on this node. Policies with domain names report a cache that does not listen on the ClusterIP of cluster DNS.
+   */
+  readonly dnsCacheAddresses?: readonly string[];
+  /**
    * The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
    */
   readonly hostNetworks?: readonly NodeNetworkHostNetwork[];

@@ -14,8 +14,8 @@ export const crashLine = (signal: string | null): string => `\nthe daemon crashe
 const fatalMessage =
   /: assertion .* failed in |SIG[A-Z]+ detected|uncaught exception|unhandled rejection|(^|stderr F )(panic|fatal error): /;
 
-/** What the bed, or the monitor of Open vSwitch, writes after a crash. */
-const crashNotice = /^the daemon crashed with | crashes: pid \d+ died/;
+/** What the bed, or the monitor of Open vSwitch, writes after a crash. A monitor that delays the restart repeats its notice afterwards. */
+const crashNotice = /^the daemon crashed with | crashes: pid \d+ died(?!.*, waiting until )/;
 
 /** One line for each crash in a log: the program's own explanation if it gave one. */
 export function crashesIn(log: string): readonly string[] {

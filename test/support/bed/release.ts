@@ -9,15 +9,20 @@ const releases = {
   1: { commit: '048349c3d3eb0b74bfad3faf3787eb38caa1c36c', tools: 'test/support' },
   2: { commit: '08fcdc416c2336656640a8c97c654a3223459485', tools: 'tools' },
   3: { commit: 'fdd602e5557a78ca2575c443ad2b6add70042e0e', tools: 'tools' },
+  4: { commit: 'a975267ac1f82a6a4cca0c3c28d2b68797a4710f', tools: 'tools' },
 } as const;
 
 /**
- * Returns a checkout of a release, with its programs and images in dist/.
+ * Returns a checkout of a release, with its programs and, unless `images` is false, its images in dist/.
  * @throws CommandError in a clone without its history
  */
-export function builtRelease(format: keyof typeof releases, log: (line: string) => void): Promise<string> {
+export function builtRelease(
+  format: keyof typeof releases,
+  log: (line: string) => void,
+  { images = true } = {},
+): Promise<string> {
   const { commit, tools } = releases[format];
-  return cachedFolder('releases', commit, async (folder, work) => {
+  return cachedFolder('releases', images ? commit : `${commit}-programs`, async (folder, work) => {
     log(`commit ${commit.slice(0, 7)}: building it (once, about two minutes) …`);
     const sources = join(work, 'sources.tar');
     await run('git', ['archive', '--output', sources, commit], {
@@ -26,7 +31,7 @@ export function builtRelease(format: keyof typeof releases, log: (line: string) 
     await run('tar', ['-xf', sources], { cwd: folder });
     const options = { cwd: folder, env: { XDG_CACHE_HOME: join(work, 'cache') }, timeout: 600_000 };
     await run('npm', ['ci', '--prefer-offline', '--no-audit', '--no-fund'], options);
-    for (const tool of ['build', 'write-image'])
+    for (const tool of images ? ['build', 'write-image'] : ['build'])
       await run(process.execPath, ['--import', 'tsx', `${tools}/${tool}.ts`], options);
   });
 }
