@@ -26,7 +26,7 @@ const alwaysWatched = (node: string): readonly Watched[] => [
   // Pods whose default route leads elsewhere need routes to what they offer.
   { kind: 'VpcPeering' },
   { kind: 'ProviderNetwork' },
-  // Answers of the pods that they select do not come back through this node.
+  // They decide the source addresses at this node's Gateways, and whether replies need a mark.
   { kind: 'Egress' },
   // Their domain names.
   { kind: 'ClusterNetworkPolicy' },

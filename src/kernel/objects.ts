@@ -1,7 +1,9 @@
 /** What a feature can want of the node's kernel. The agent's reconciler (operator/agent/kernel) creates, repairs and removes these objects. */
+
 import { type Family, formatAddress, parseAddress } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
 import type { NodePortNeed } from './firewall/findings.ts';
+import type { ReplyFlows } from './reply-flows.ts';
 import { contentCommands, noContent, type TableContent } from './table-content.ts';
 
 interface Placed {
@@ -315,6 +317,7 @@ export type KernelObject =
   | PodRoutes
   | Qdisc
   | Flows
+  | ReplyFlows
   | Rule
   | WireGuard
   | WireGuardPeers
@@ -419,6 +422,8 @@ export function nameOf(object: KernelObject): string {
       return `the rate limit of ${object.device}`;
     case 'Flows':
       return `the flows of ${object.bridge} that drop router advertisements`;
+    case 'ReplyFlows':
+      return 'the flows that return replies through the node';
     case 'Rule':
       return `the ${object.family} routing rule ${object.priority}${object.from ? ` for ${object.from}` : ''}`;
     case 'WireGuard':

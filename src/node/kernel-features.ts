@@ -27,6 +27,7 @@ import { ceilingsKernel, ceilingsNote } from './qos/ceilings.ts';
 import { routedRoutesKernel } from './routed/routes.ts';
 import { routedUplinksKernel } from './routed/uplinks.ts';
 import { servicesKernel } from './services/kernel.ts';
+import { replyPathsKernel } from './services/reply-paths.ts';
 import { unservedAddressesKernel } from './services/unserved-addresses.ts';
 import { addressChecksKernel } from './uplinks/address-checks.ts';
 import { advertisementsKernel } from './uplinks/advertisements.ts';
@@ -55,6 +56,7 @@ export interface KernelFeature {
 export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'egress', kernel: egressKernel },
   { name: 'services', kernel: servicesKernel },
+  { name: 'reply-paths', kernel: replyPathsKernel, note: String },
   { name: 'unserved-addresses', kernel: unservedAddressesKernel, note: String },
   { name: 'tunnels', kernel: tunnelsKernel, isLocal: true },
   { name: 'attachments', kernel: attachmentsKernel },

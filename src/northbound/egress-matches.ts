@@ -1,5 +1,6 @@
 /** The pods that leave through Gateways in OVN's matches: the router policies of several kinds are about them. */
 
+import { REPLY_MARK } from '../kernel/reply-flows.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Family } from '../net/address.ts';
 import { formatCidr, parseCidr } from '../net/cidr.ts';
@@ -60,3 +61,6 @@ export const forwardedFrom = (subnet: string, family: Family, networks: readonly
 /** What to add to a match, so that it is about these destinations only; `undefined` means all. */
 export const towards = (family: Family, networks: readonly string[] | undefined): string =>
   networks ? ` && ${ipOf(family)}.dst == {${networks.join(', ')}}` : '';
+
+/** The replies that an agent has marked, because their connection came through the pod's node. */
+export const repliesToNode = (family: Family): string => `${ipOf(family)} && pkt.mark == ${REPLY_MARK}`;

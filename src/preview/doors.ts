@@ -148,12 +148,12 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
 
 /** Whether nodes hide the clients of a family at a door of a running pod. */
 export function hidesClients({ world }: Known, pod: PodFacts, door: Door, family: Family): boolean {
-  const { atNodes, protocol, port, service = '' } = door;
+  const { atNodes, port, service = '' } = door;
   const isOfFamily = (address: string): boolean => familyOf(address) === family;
   const address = placeOfPod(world, pod)?.addresses.find(isOfFamily);
   if (!atNodes || address === undefined || world.get('Service', service)?.clusterIPs.some(isOfFamily) === false)
     return false;
-  const way = atNodes.isLocal && kept(world, protocol, [{ address, port }], false);
+  const way = atNodes.isLocal && kept(world, [{ address, port }], false);
   return typeof way !== 'object' || way.hidden;
 }
 

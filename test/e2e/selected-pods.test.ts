@@ -199,8 +199,8 @@ describe('Egress', function () {
       ...endpointSlices('pay', 'default', [{ name: 'http', protocol: 'TCP', port: 8080 }], [pay]),
     );
     const { from } = cluster.bed.external.underlayHost;
-    for (const address of node)
-      await eventually(`${address} answers`, 45, async () => (await seenAs(from, address, 30090, 1)) !== undefined);
+    const client = [underlayHostAddress.ipv4, underlayHostAddress.ipv6];
+    await untilSeen('clients of the NodePort', 45, from, { netns: pay.netns, addresses: node, port: 30090 }, client);
   });
 
   it('uses the address of a Service, follows it, and drops its traffic without the Service', async () => {

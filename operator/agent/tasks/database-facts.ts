@@ -1,4 +1,4 @@
-/** Feeds what ovs-vswitchd and ovn-controller write to the local database into the store: mirrors, zones, patch ports and NICs. */
+/** Feeds what ovs-vswitchd and ovn-controller write to the local database into the store: mirrors, zones, port numbers and NICs. */
 import { local } from '../../../src/node/facts.ts';
 import { mirrorFacts } from '../../../src/node/mirrors/mirror-facts.ts';
 import { integrationBridge, nodeInstallation } from '../../../src/node/ownership.ts';
@@ -38,9 +38,9 @@ export function databaseFacts({ database, facts }: Core): Task {
     if (changed('Bridge', 'ports', 'datapath_type') || changed('Port', 'interfaces'))
       facts('UserspaceNics')(local, { byBridge: userspaceNics(database) });
     for (const { table, row } of changes) {
-      if (table !== 'Interface' || !row.name.endsWith('-to-br-int')) continue;
+      if (table !== 'Interface' || row.type === 'geneve') continue;
       const number = Number(database.interfaceRow(row.name)?.ofport);
-      facts('PatchPort')(row.name, number > 0 ? { number } : undefined);
+      facts('SwitchPort')(row.name, number > 0 ? { number } : undefined);
     }
   });
   return {};

@@ -10,11 +10,12 @@ import { formatCidr, networkOfOne, parseCidr } from '../../net/cidr.ts';
 import { internalRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { isIPv6Text } from '../../net/text.ts';
+import { repliesToNode } from '../../northbound/egress-matches.ts';
 import { linkRouterPortName, linkSwitchName, linkSwitchPortName } from '../../northbound/names.ts';
 import { ipOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { hasWayOut } from '../../topology/egress/egress.ts';
+import { exposesServices, hasWayOut } from '../../topology/egress/egress.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
 import { clusterServices, hasNodeLink } from '../../topology/services/cluster-services.ts';
 import { dnsQueryRows } from './dns-queries.ts';
@@ -83,6 +84,16 @@ export function linkRows(context: Northbound, world: World<Inputs>, vpc: string)
       return row(context, 'Logical_Router_Static_Route', owner, `link/${network}`, columns, router);
     }),
     ...dnsQueryRows(context, world, vpc),
+    ...(exposesServices(world, vpc) ? families : []).map((family) => {
+      const nexthops = new Set([linkEnds[family].node]);
+      const columns = {
+        priority: routerPriority.nodeReplies,
+        match: repliesToNode(family),
+        action: 'reroute',
+        nexthops,
+      };
+      return row(context, 'Logical_Router_Policy', owner, `link/replies/${family}`, columns, router);
+    }),
     // Where there is a way out, the policies of egress would take these packets.
     ...(world.derive(hasWayOut, vpc)
       ? families.map((family) => {

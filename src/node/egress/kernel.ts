@@ -2,8 +2,10 @@
  * The table that masquerades pods and keeps Vpcs apart (nft(8)). The sets that the agent fills stand in the rules, without names, so that every change
  * of one changes a rule, which the agent notices.
  */
+
 import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
+import { REPLY_MARK } from '../../kernel/reply-flows.ts';
 import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
 import { forgedTunnelRules } from './forged-tunnels.ts';
@@ -26,6 +28,8 @@ function egressTableOf(egress: NodeEgress, first: readonly string[], chains: rea
     ...chains,
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
       ...first,
+      // The kernel's datapath passes the mark on. A reply that entered a Vpc with it would be sent back to the node.
+      `iifname ${quoted(egress.interfaces)} meta mark ${REPLY_MARK} meta mark set 0`,
       // Answers of Services to a node link: their addresses are no Subnet's.
       `iifname ${quoted(egress.interfaces)} oifname ${cables} ct state { established, related } accept`,
       ...apart(egress.interfaces),

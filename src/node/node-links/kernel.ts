@@ -47,7 +47,11 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
     services.flatMap(({ offered }) => offered),
     device === undefined ? undefined : { device, clients },
   );
-  const guarded = new Set([...links.filter(({ egress }) => egress), ...services.filter(hasRelays), ...gateways]);
+  const guarded = new Set([
+    ...links.filter(({ egress, exposed }) => egress || exposed),
+    ...services.filter(hasRelays),
+    ...gateways,
+  ]);
   const guard = guardTableOf(
     [...guarded].map((each) => ({ ...each, limit: connectionLimitOf(world, each.vpc) })),
     attachments.flatMap((each) => each.interface ?? []),
@@ -91,18 +95,18 @@ export function nodeLinkObjects(
   shared: Table = linksTableOf([]),
   name: string = nodeLink.vpc,
 ): readonly KernelObject[] {
-  const { cable, networks, ports, egress } = nodeLink;
+  const { cable, networks, ports, egress, exposed } = nodeLink;
   const inVpc = { ipv4: linkEnds.ipv4.node, ipv6: linkEnds.ipv6.node };
   return wiredObjects(nodeLink, isUserspace, shared, {
     name,
     table: vpcTableOf(nodeLink),
     mac: macOf(parseAddress(inVpc.ipv4)!),
     addresses: cidrsOf(inVpc),
-    // Without egress there is no default route: what the Vpc may not use can't leave.
+    // Without egress or exposed Services there is no default route: what the Vpc may not use can't leave.
     routes: [
       ...networks.map((to) => route({ to, via: linkEnds[familyOf(to)].router, device: insideDevices.vpc })),
       ...hostRoutes(ports, cable.node, insideDevices.node),
-      ...(egress ? routesTo(everything, cable.node, insideDevices.node) : []),
+      ...(egress || exposed ? routesTo(everything, cable.node, insideDevices.node) : []),
     ],
   });
 }

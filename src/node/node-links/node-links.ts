@@ -29,7 +29,7 @@ import {
 } from '../../topology/addressing/service-links.ts';
 import { fallbackMtu, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { nodeLinkNumber } from '../../topology/claims/node-link-numbers.ts';
-import { subnetsLeavingByLink } from '../../topology/egress/egress.ts';
+import { exposesServices, subnetsLeavingByLink } from '../../topology/egress/egress.ts';
 import { gatewayLinkNumber } from '../../topology/egress/node-gateways.ts';
 import { openDestinations } from '../../topology/egress/open-destinations.ts';
 import { domainNames } from '../../topology/names/learned-addresses.ts';
@@ -158,7 +158,7 @@ const nodeLink: Derivation<AgentInputs, NodeLink | undefined, [node: string, vpc
     const leaving = world.derive(subnetsLeavingByLink, vpc).filter((name) => subnetsInForce(world, vpc).includes(name));
     if (
       number === undefined ||
-      services.length + probes.length + leaving.length === 0 ||
+      (services.length + probes.length + leaving.length === 0 && !exposesServices(world, vpc)) ||
       !world.derive(vpcsOfPods, node).includes(vpc)
     )
       return undefined;
@@ -167,10 +167,10 @@ const nodeLink: Derivation<AgentInputs, NodeLink | undefined, [node: string, vpc
       networks: networksOf(world, subnetsInForce(world, vpc)),
       ports: portsOf(world, services),
       probes,
-      ...(leaving.length > 0 && {
-        egress: egressFrom(world, vpc, networksOf(world, leaving)),
+      ...(leaving.length > 0 && { egress: egressFrom(world, vpc, networksOf(world, leaving)) }),
+      ...(exposesServices(world, vpc) && {
         exposed: relaysInEffect(world, vpc, 'exposedServices').filter((relay) =>
-          keepsClientAddresses(world, node, vpc, relay.service, relay),
+          keepsClientAddresses(world, node, relay.service, relay),
         ),
       }),
     };

@@ -32,7 +32,10 @@ const rangesInside: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
         ...world.list(subnetsOfVpc, vpc).flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []),
         ...(world.derive(reachedByVpc, '').get(vpc) ?? []).flatMap(({ cidrs }) => cidrs),
         ...(world.get('Vpc', vpc)?.spec.staticRoutes ?? []).flatMap(({ destination }) => destination ?? []),
-      ]),
+        ...(world.get('Vpc', vpc)?.spec.policyRoutes ?? []).flatMap(({ action, destinations = [] }) =>
+          action === 'Reroute' ? destinations : [],
+        ),
+      ]).filter(({ prefix }) => prefix > 0),
     ),
 };
 
@@ -73,7 +76,7 @@ function waysOf(
   const { cluster, local } = throughRelays(relays, key, onThisNode, serviceLink);
   const inside = orDropped(hidden(targets(nearest(world, node, cluster)), affine));
   if (!service.externalLocal) return { inside, outside: inside };
-  if (!onThisNode.local.every((backend) => keepsClientAddresses(world, node, vpc, key, backend)))
+  if (!onThisNode.local.every((backend) => keepsClientAddresses(world, node, key, backend)))
     return { inside, outside: orDropped(hidden(targets(local), affine)) };
   const sources = world
     .derive(rangesInside, vpc)

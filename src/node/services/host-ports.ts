@@ -21,7 +21,7 @@ export const hostPorts: Derivation<Inputs, readonly Forward[], [node: string, po
       return ports.flatMap(({ protocol, port, hostPort = 0, hostIP }) => {
         const to = [{ address, port }];
         const inside = hidden(to, false);
-        const outside = kept(world, protocol, to, false);
+        const outside = kept(world, to, false);
         const door = { family, protocol, port: hostPort };
         return doorsOf(family, hostIP).map((at) => ({
           ...door,

@@ -141,7 +141,7 @@ function forwardsOf(
     family === 'ipv4' &&
     within.some(({ address }) => attachedVpcOf(world, address) === undefined || peerAt(world, address));
   const outer: readonly Forward[] = service.externalLocal
-    ? localDoors(world, { node, protocol, doors, inside, local: near, affine, onGateway })
+    ? localDoors(world, { node, doors, inside, local: near, affine })
     : doors.map((door) => ({ ...door, inside, outside: inside }));
   const routed = !byOvn && appliesPolicies(world, within) && { outside: itself };
   return [
@@ -177,14 +177,11 @@ type Door = Omit<Forward, 'inside' | 'pods' | 'outside'>;
 /** The input of {@link localDoors}. */
 interface LocalDoors {
   readonly node: string;
-  readonly protocol: Forward['protocol'];
   readonly doors: readonly Door[];
   /** The way to any endpoint, behind the node's address. */
   readonly inside: Exclude<Way, string>;
   readonly local: readonly Backend[];
   readonly affine: Affinity | false;
-  /** Whether the endpoints answer through a Gateway, unless the client is hidden behind the node's address. */
-  readonly onGateway: boolean;
 }
 
 /**
@@ -192,12 +189,9 @@ interface LocalDoors {
  * own addresses, as with kube-proxy, and at the port of another node an endpoint of that node. The connection goes to the endpoint directly, because pods
  * answer a node by the shortest way. A pod gets endpoints of the node whose address it uses, behind that node's address.
  */
-function localDoors(
-  world: World<Inputs>,
-  { node, protocol, doors, inside, local, affine, onGateway }: LocalDoors,
-): readonly Forward[] {
+function localDoors(world: World<Inputs>, { node, doors, inside, local, affine }: LocalDoors): readonly Forward[] {
   const here = targets(local.filter((backend) => backend.node === node));
-  const outside = onGateway ? orDropped(hidden(here, affine)) : kept(world, protocol, here, affine);
+  const outside = kept(world, here, affine);
   const pods = orDropped(hidden(here, affine));
   const others = [...new Set(local.flatMap((backend) => backend.node ?? []))].filter((each) => each !== node);
   return doors.flatMap((door): readonly Forward[] => {

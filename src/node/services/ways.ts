@@ -2,17 +2,15 @@
 
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { balancedServices, ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
+import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { egressOfInterface, egressOfSubnet, leavesByNode } from '../../topology/egress/egress-paths.ts';
-import { isOnGateway } from '../../topology/services/answer-paths.ts';
-import { ipOfBackend } from '../../topology/services/service-vpcs.ts';
-import { attachedVpcOf, type Backend, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
+import { egressOfSubnet } from '../../topology/egress/egress-paths.ts';
+import { repliesThroughNode } from '../../topology/services/answer-paths.ts';
+import { attachedVpcOf, type ServiceRoute } from '../../topology/services/services.ts';
 
 /** An address and a port, of the family of what leads there. Canonical text. */
 export interface Target {
@@ -86,17 +84,9 @@ export const hidden = (to: readonly Target[], affine: Affinity | false) => ({ to
 /** Without a target connections are dropped. */
 export const orDropped = (way: Exclude<Way, string>): Way => (way.to.length === 0 ? 'drop' : way);
 
-/**
- * Keeps the client's address if the answers come back through this node. Answers of a pod whose Subnet leaves by Gateways, or not at all, do
- * not, nor those from a port on which the pod serves a Gateway's Service. For those the client's address is replaced, so that the connection works.
- */
-export function kept(world: World<Inputs>, protocol: Protocol, to: readonly Target[], affine: Affinity | false): Way {
-  const elsewhere = to.some(
-    ({ address, port }) =>
-      !answersThroughNode(world, address) || world.derive(servesGateway, socketOf(protocol, { address, port })),
-  );
-  return orDropped({ to, affine, hidden: elsewhere });
-}
+/** Keeps the client's address if the replies of all targets come back through this node. Otherwise the node applies SNAT, so that the connection works. */
+export const kept = (world: World<Inputs>, to: readonly Target[], affine: Affinity | false): Way =>
+  orDropped({ to, affine, hidden: !to.every(({ address }) => answersThroughNode(world, address)) });
 
 /** Whether what has this address answers through its own node. An address in no Subnet is that of a process of the node. */
 function answersThroughNode(world: World<Inputs>, text: string): boolean {
@@ -110,40 +100,13 @@ function answersThroughNode(world: World<Inputs>, text: string): boolean {
       return range !== undefined && contains(range, address);
     }),
   );
+  // An agent knows the IPs of its own node only. A physical network also has hosts that are no pods.
   return [...holding, ...physical].every((subnet) => {
     const ips = world.list(ipsByAddress, subnet, formatAddress(address));
-    if (ips.length > 0) return ips.every((key) => leavesByNode(world.derive(egressOfInterface, key)));
-    // An agent knows the IPs of its own node only. A physical network also has hosts that are no pods.
-    return physical.includes(subnet) || leavesByNode([world.derive(egressOfSubnet, subnet)]);
+    if (ips.length > 0) return ips.every((key) => repliesThroughNode(world, key, text));
+    return physical.includes(subnet) || world.derive(egressOfSubnet, subnet).through === 'node';
   });
 }
-
-const socketOf = (protocol: Protocol, { address, port }: Target): string => `${protocol} ${address} ${port}`;
-
-/** Where pods of attached Vpcs are endpoints of Services on Gateways. An agent knows that of its own pods only. */
-const gatewaySockets: Derivation<Inputs, ReadonlySet<string>> = {
-  name: 'gatewaySockets',
-  compute(world) {
-    // A pod of a private Vpc may have the same address.
-    const isAttached = (backend: Backend): boolean => {
-      const ip = world.get('IP', ipOfBackend(world, backend) ?? '');
-      return ip !== undefined && world.derive(hasNodePorts, world.get('Subnet', ip.spec.subnet)?.spec.vpc ?? '');
-    };
-    const routes = world
-      .list(balancedServices, '')
-      .filter((key) => isOnGateway(world, world.get('Service', key)!))
-      .flatMap((key) => world.derive(serviceRoutes, key));
-    return new Set(
-      routes.flatMap(({ protocol, cluster }) => cluster.filter(isAttached).map((each) => socketOf(protocol, each))),
-    );
-  },
-};
-
-/** A derivation of its own, so that the endpoints of one Service concern no other. */
-const servesGateway: Derivation<Inputs, boolean, [socket: string]> = {
-  name: 'servesGateway',
-  compute: (world, socket) => world.derive(gatewaySockets, '').has(socket),
-};
 
 /** The External Subnets with pods. */
 const physicalSubnets: Derivation<Inputs, readonly string[]> = {

@@ -25,7 +25,9 @@ export function advertisementsKernel(
     ports: all
       .filter((each) => each.bridge === bridge)
       // The name that ovn-controller gives to its end in the bridge (controller/patch.c).
-      .flatMap(({ subnet }) => world.get('PatchPort', `patch-${physicalPodsPortName(subnet)}-to-br-int`)?.number ?? []),
+      .flatMap(
+        ({ subnet }) => world.get('SwitchPort', `patch-${physicalPodsPortName(subnet)}-to-br-int`)?.number ?? [],
+      ),
   });
   return new Map<string, readonly KernelObject[]>([
     ['table', [advertisementsTable(all.map(({ uplink }) => uplink))]],

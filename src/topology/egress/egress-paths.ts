@@ -77,10 +77,6 @@ export const egressOfSubnet: Derivation<Inputs, EgressPath> = {
   },
 };
 
-/** Whether all packets of these paths leave through the interface's own node. Only then its answers to outside clients pass that node. */
-export const leavesByNode = (paths: readonly EgressPath[]): boolean =>
-  paths.every(({ through, waiting }) => through === 'node' || waiting);
-
 /** The status of the interface's IP names the Gateway, so that the agent of its node knows it too. */
 function floatingPath(world: World<Inputs>, key: string, ip: IPFacts): readonly EgressPath[] {
   if (ip.gateway === undefined) return [];

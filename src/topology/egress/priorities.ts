@@ -20,6 +20,8 @@ export const policyRouteAt = (place: number): number | undefined =>
 export const routerPriority = {
   /** Addresses of Services that no load balancer of the Vpc took: a node would only send them back. */
   unserved: 17_500,
+  /** Replies to the clients that the pod's node has forwarded without SNAT. */
+  nodeReplies: 17_300,
   /** Ranges of the hybrid overlay's peers, which pods reach through their own node. */
   hybrid: 17_200,
   /** What pods on physical networks send to nodes: it leaves through their own node. */

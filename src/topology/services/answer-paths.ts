@@ -1,12 +1,12 @@
 /** Which path the answers of a Service's endpoints take, as far as an agent can know. A node keeps a client's address only if they pass it. */
 
+import type { VpcSpec } from '../../api/index.ts';
+import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { balancedServices } from '../../model/indexes.ts';
-import { parseAddress } from '../../net/address.ts';
-import { contains, parseCidr } from '../../net/cidr.ts';
+import { familyOf, parseAddress } from '../../net/address.ts';
+import { contains, isInRanges, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { leavesByNodeLink } from '../egress/egress.ts';
-import { egressOfInterface, leavesByNode } from '../egress/egress-paths.ts';
+import { everything } from '../egress/egress.ts';
 import { ipOfBackend } from './service-vpcs.ts';
 import type { Backend } from './services.ts';
 
@@ -32,34 +32,35 @@ const externalCidrs: Derivation<Inputs, readonly string[]> = {
     }),
 };
 
-/** Whether an endpoint in a private Vpc can see the addresses of its clients: the Service asks for that, and all answers return through this node's link. */
-export function keepsClientAddresses(
-  world: World<Inputs>,
-  node: string,
-  vpc: string,
-  key: string,
-  backend: Backend,
-): boolean {
-  const service = world.get('Service', key);
-  const ip = service?.externalLocal ? ipOfBackend(world, backend) : undefined;
-  const facts = ip === undefined ? undefined : world.get('IP', ip);
-  if (!service || ip === undefined || facts?.bound?.node !== node) return false;
-  const { staticRoutes = [], policyRoutes = [] } = world.get('Vpc', vpc)?.spec ?? {};
-  const isRerouted =
-    staticRoutes.some(({ source }) => source !== undefined) || policyRoutes.some(({ action }) => action === 'Reroute');
-  return (
-    !isRerouted &&
-    world.derive(leavesByNodeLink, facts.spec.subnet) &&
-    leavesByNode(world.derive(egressOfInterface, ip)) &&
-    !world.derive(hasServiceOnGateway, service.meta.namespace)
-  );
+/** Whether an endpoint in a private Vpc can see the addresses of its clients: the Service asks for that, and its replies return through this node's link. */
+export function keepsClientAddresses(world: World<Inputs>, node: string, key: string, backend: Backend): boolean {
+  const ip = world.get('Service', key)?.externalLocal ? ipOfBackend(world, backend) : undefined;
+  if (ip === undefined || world.get('IP', ip)?.bound?.node !== node) return false;
+  return repliesThroughNode(world, ip, backend.address);
 }
 
-/** The endpoints of a Service on a Gateway answer through that Gateway, and any Service of the namespace may have the same endpoints. */
-const hasServiceOnGateway: Derivation<Inputs, boolean, [namespace: string]> = {
-  name: 'hasServiceOnGateway',
-  compute: (world, namespace) =>
-    world
-      .list(balancedServices, '')
-      .some((key) => key.startsWith(`${namespace}/`) && isOnGateway(world, world.get('Service', key)!)),
-};
+/** Whether an interface, by the key of its IP, replies through its node to the clients that the node forwards to one of its addresses. */
+export function repliesThroughNode(world: World<Inputs>, key: string, address: string): boolean {
+  const ip = world.get('IP', key);
+  const subnet = ip && world.get('Subnet', ip.spec.subnet);
+  if (!subnet || isPhysical(subnet)) return false;
+  return !routesDivertReplies(world.get('Vpc', subnet.spec.vpc ?? '')?.spec ?? {}, address);
+}
+
+/** Policy routes and blackholes take effect before the router's policy for replies. This finds those that take the replies to every client. */
+function routesDivertReplies({ staticRoutes = [], policyRoutes = [] }: VpcSpec, address: string): boolean {
+  const all = everything[familyOf(address) ?? 'ipv4'];
+  const hasPod = (ranges: readonly string[]): boolean => isInRanges(parseCidrs(ranges), address);
+  const routes = staticRoutes.filter(({ source, destination }) => (source ? hasPod([source]) : destination === all));
+  return (
+    routes.some(({ blackhole }) => blackhole) ||
+    policyRoutes.some(
+      ({ action, sources = [], destinations = [], ports = [], nextHops = [] }) =>
+        (action === 'Allow' ? routes.length > 0 : nextHops.some((hop) => familyOf(hop) === familyOf(address))) &&
+        (sources.length === 0 || hasPod(sources)) &&
+        (destinations.length === 0 || destinations.includes(all)) &&
+        // The destination port of a reply is the client's, which a rule for single ports hardly ever names.
+        (ports.length === 0 || ports.some(({ port, endPort }) => port === undefined || endPort !== undefined)),
+    )
+  );
+}

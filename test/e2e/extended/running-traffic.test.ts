@@ -6,7 +6,7 @@ import { Cluster, type RunningPod } from '../../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../../support/bed/external.ts';
 import { endpointSlices, service } from '../../support/expect/objects.ts';
 import { Conversation, serveEcho } from '../../support/packets/conversation.ts';
-import { SteadyFlow, serveSteady } from '../../support/packets/steady.ts';
+import { SteadyFlow, serveSteady, untilAnswered } from '../../support/packets/steady.ts';
 import { assertReaches, Capture, eventually, ping } from '../../support/packets/traffic.ts';
 import { serveUdpSizes, udp } from '../../support/packets/udp-echo.ts';
 import { sketch } from '../../support/topology/history.ts';
@@ -25,13 +25,6 @@ const small = (spec = 'mtu: 1300') =>
   `Subnet small {vpc: default, cidrs: [10.81.0.0/24, "fd00:81::/64"], ${selects('small')}, ${spec}}`;
 const egress = (name: string, spec: string) =>
   `Egress ${name} {namespaceSelector: {}, podSelector: {matchLabels: {chosen: "yes"}}, gateways: [edge], ${spec}}`;
-
-async function untilAnswered(flows: readonly SteadyFlow[], isRight: (answer: string) => boolean): Promise<void> {
-  const wrong = () => flows.filter(({ answer }) => !isRight(answer)).map(({ title, answer }) => `${title}: ${answer}`);
-  await eventually('all flows have the right answer', 20, async () => wrong().length === 0).catch((cause) => {
-    throw new Error(wrong().join('\n'), { cause });
-  });
-}
 
 /** Keeps UDP, TCP and pings running from a pod to a host during a suite. Returns a function that waits until the host sees these sources. */
 function steadyFlows(ends: () => readonly [RunningPod, ExternalHost, readonly string[]]) {

@@ -152,7 +152,7 @@ describe('private Vpcs through the nodes, with other features', function () {
     await untilFlowsGet('next');
   });
 
-  it('apply SNAT under Local to a client whose address means something else in the Vpc, and if the Subnet has no egress', async () => {
+  it('apply SNAT under Local to a client whose address means something else in the Vpc', async () => {
     const { outside, addressesOf } = scene;
     const untilSource = (pattern: RegExp) =>
       eventually(`the pod sees ${pattern}`, 30, async () =>
@@ -168,7 +168,8 @@ describe('private Vpcs through the nodes, with other features', function () {
     await cluster.apply(scene.openVpc('red', { staticRoutes: [] }));
     await untilSource(/^172\.30\./);
     await cluster.apply(scene.subnetOf('red', { egress: { mode: 'None' } }));
-    await untilSource(serviceLink);
+    await cluster.wait('vsub/red', 'jsonpath={.status.egress.mode}=None');
+    await untilSource(/^172\.30\./);
   });
 
   it('are granted by a VpcClass, and end with the grant', async () => {

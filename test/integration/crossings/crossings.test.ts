@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
+import { REPLY_MARK } from '../../../src/kernel/reply-flows.ts';
 import { derivedName, importLabel } from '../../../src/model/clusters/service-exports.ts';
 import { borderPortName, gatewayExternalPortName, nodePortName } from '../../../src/model/port-names.ts';
 import { parseAddress } from '../../../src/net/address.ts';
@@ -179,8 +180,16 @@ class Paths {
     const to = (address: string) => ask(this.#fromPod(own, address), pod, address);
     const atNode = (first: number) =>
       ask(this.#fromPod('peer', at('node')), this.#address('IP/peer/p'), at('node'), first + this.#index);
-    const answer = (address: string) =>
-      this.#follow(this.#fromPod(own, address), pod, address, 'tcp.src == 8080 && tcp.dst == 40000', 'est,rpl');
+    const answer = (address: string, mark = 0) =>
+      this.#follow(
+        this.#fromPod(own, address),
+        pod,
+        address,
+        `tcp.src == 8080 && tcp.dst == 40000 && pkt.mark == ${mark}`,
+        'est,rpl',
+      );
+    const throughNode = (port: number) =>
+      this.#hides(port) ? answer(at('forwarded')) : answer(at('outside'), REPLY_MARK);
     const outside = {
       port: physicalPortName('campus'),
       from: physicalRouter,
@@ -234,8 +243,8 @@ class Paths {
         ),
       'fragment of an answer at the Gateway': () => this.#fragment(pod, at('outside')),
       'answer to a probe': () => answer(at('join')),
-      'answer through a NodePort': () => answer(at(this.#hides(firstPorts.local) ? 'forwarded' : 'outside')),
-      'answer through a hostPort': () => answer(at(this.#hides(firstPorts.host) ? 'forwarded' : 'outside')),
+      'answer through a NodePort': () => throughNode(firstPorts.local),
+      'answer through a hostPort': () => throughNode(firstPorts.host),
       // ovn-trace does not undo the translation of a load balancer.
       'answer through the Gateway': async () => (await answer(at('outside'))).replace(/ as .*/, ''),
     };

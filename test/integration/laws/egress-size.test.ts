@@ -94,9 +94,9 @@ describe('egress by the nodes', function () {
     const { all = 0, ...tables } = await rows();
     const words = Object.entries(tables).map(([table, count]) => `${count} ${table}`);
     console.log(`      ${all} rows, among them ${words.join(', ')}`);
-    // Of each family: a Subnet stays inside by one policy; a node has one for its address and two for its pods; the rest is the Vpc's.
+    // Of each family: a Subnet stays inside by one policy; a node has one for its address and three for its pods; the rest is the Vpc's.
     assert.deepEqual(tables, {
-      Logical_Router_Policy: 300 * 2 + 10 * (1 + 4) + 6,
+      Logical_Router_Policy: 300 * 2 + 10 * (1 + 6) + 6,
       Logical_Router_Static_Route: 10 + 2,
       // The Vpc's for its switches.
       Port_Group: 1,

@@ -170,13 +170,6 @@ const hidesClients: Outcomes = {
   'from outside to its hostPort': 'pod as forwarded',
   'from outside to its load balancer on the nodes': 'pod as forwarded',
 };
-function hidesClientsIn(place: Place): Outcomes {
-  if (place !== 'open-tenant') return place === 'tenant' ? {} : hidesClients;
-  return {
-    'from outside to its NodePort': 'pod as service link',
-    'from outside to its load balancer on the nodes': 'pod as service link',
-  };
-}
 
 /** docs/guides/floating-ips.md: "pods that leave through a Gateway" reach the addresses of other Vpcs. The annex has no route to the campus. */
 const publicPodFrom = (place: Place, outcome: Outcome): Outcomes =>
@@ -219,8 +212,8 @@ const toPeers: Rule = ['to a pod of another node', 'to a pod of its node'];
 const toNodes: Rule = ['to its node', 'to another node'];
 
 export const features: Readonly<Record<string, Feature>> = {
-  'egress Centralized': { place: 'central', changes: () => ({ ...leaves('campus as Gateway'), ...hidesClients }) },
-  'egress None': { place: 'closed', changes: () => ({ ...leaves('dropped'), ...hidesClients }) },
+  'egress Centralized': { place: 'central', changes: () => leaves('campus as Gateway') },
+  'egress None': { place: 'closed', changes: () => leaves('dropped') },
   'isolation Private': { place: 'private' },
   // docs/guides/vpcs.md: it admits the default Subnet on the pod's ports, and the peered Vpc only on other ports.
   'isolation with ports': { place: 'ports' },
@@ -238,7 +231,7 @@ export const features: Readonly<Record<string, Feature>> = {
   'a routed Gateway': {
     place: 'routed',
     traceOnly: true,
-    changes: () => ({ ...leaves('fabric as Gateway'), ...hidesClients }),
+    changes: () => leaves('fabric as Gateway'),
   },
   'a Subnet with evpn': { place: 'stretched', traceOnly: true },
   'a physical network': {
@@ -276,25 +269,21 @@ export const features: Readonly<Record<string, Feature>> = {
   "a Gateway with a node's address": {
     place: 'node-gateway',
     packetsOnly: true,
-    changes: () => ({ ...leaves('outside as other node'), 'to the metadata address': 'dropped', ...hidesClients }),
+    changes: () => ({ ...leaves('outside as other node'), 'to the metadata address': 'dropped' }),
   },
   'an Egress': {
     label: 'all',
     changes: (place) =>
-      usesGateways(place)
-        ? { ...leaves('campus as Egress'), ...hidesClientsIn(place), ...publicPodFrom(place, 'public pod as Egress') }
-        : {},
+      usesGateways(place) ? { ...leaves('campus as Egress'), ...publicPodFrom(place, 'public pod as Egress') } : {},
   },
   // Its Service and Gateway are in the default Vpc.
   'an Egress with the address of a Service': {
     label: 'service',
-    changes: (place) =>
-      usesGateways(place) && !place.endsWith('tenant') ? { ...leaves('campus as Service'), ...hidesClients } : {},
+    changes: (place) => (usesGateways(place) && !place.endsWith('tenant') ? leaves('campus as Service') : {}),
   },
   'an Egress with destinations': {
     label: 'partners',
-    changes: (place) =>
-      usesGateways(place) ? { 'to a partner outside': 'campus as Egress for partners', ...hidesClientsIn(place) } : {},
+    changes: (place) => (usesGateways(place) ? { 'to a partner outside': 'campus as Egress for partners' } : {}),
   },
   'a floating address': {
     group: 'floating',
@@ -303,7 +292,6 @@ export const features: Readonly<Record<string, Feature>> = {
       usesGateways(place)
         ? {
             ...leaves('campus as floating address'),
-            ...hidesClientsIn(place),
             ...publicPodFrom(place, 'public pod as floating address'),
             'from outside to its floating address': 'pod as campus',
           }
@@ -317,7 +305,6 @@ export const features: Readonly<Record<string, Feature>> = {
       usesGateways(place)
         ? {
             ...leaves('annex as floating address'),
-            ...hidesClientsIn(place),
             ...publicPodFrom(place, 'dropped'),
             'from outside to its distributed address': 'pod as annex',
           }
@@ -329,7 +316,6 @@ export const features: Readonly<Record<string, Feature>> = {
       place === 'office'
         ? {}
         : {
-            ...hidesClientsIn(place),
             // docs/guides/load-balancers.md: a pod answers through one Gateway, and that of its floating address goes first.
             'from outside to its Service on a Gateway': before['from outside to its distributed address']
               ? 'dropped'

@@ -13,8 +13,8 @@ def serve(name, port):
     def datagrams():
         while True:
             # The answer must come from the address that was asked.
-            _, asked, _, client = udp.recvmsg(99, 99)
-            udp.sendmsg([answer(client)], [(level, kind, data[:16] + bytes(4)) for level, kind, data in asked], 0, client)
+            question, asked, _, client = udp.recvmsg(99, 99)
+            udp.sendmsg([bytes(4000) if question == b'large' else answer(client)], [(level, kind, data[:16] + bytes(4)) for level, kind, data in asked], 0, client)
 
     def stream(connection, client):
         with connection:

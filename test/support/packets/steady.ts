@@ -1,10 +1,12 @@
 // Flows that never pause and never change their source port: see steady.py.
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
+import { eventually } from './traffic.ts';
 
 const python = ['/usr/bin/python3', '-u', fileURLToPath(new URL('steady.py', import.meta.url))];
 let nextPort = 700;
@@ -43,4 +45,12 @@ export class SteadyFlow {
     this.#child.kill();
     await this.#closed;
   }
+}
+
+/** Waits until the latest answer of each flow is right. */
+export async function untilAnswered(flows: readonly SteadyFlow[], isRight: (answer: string) => boolean): Promise<void> {
+  const wrong = () => flows.filter(({ answer }) => !isRight(answer)).map(({ title, answer }) => `${title}: ${answer}`);
+  await eventually('all flows have the right answer', 20, async () => wrong().length === 0).catch((cause) => {
+    throw new Error(wrong().join('\n'), { cause });
+  });
 }

@@ -65,7 +65,7 @@ const one = (spec: Readonly<Record<string, unknown>>, some: readonly object[] = 
 const forwards = (...args: Parameters<typeof one>) => told(one(...args)?.forwards);
 
 describe('what a node does for Services', () => {
-  it('hides clients from endpoints that would answer through a Gateway', () => {
+  it('keeps the addresses of clients for endpoints with a Gateway, unless a route takes all their replies', () => {
     const local = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
     const door = (some: readonly AnyObject[], status = {}) =>
       told(
@@ -80,7 +80,7 @@ describe('what a node does for Services', () => {
       ).find((text) => text.startsWith('TCP *:30080'));
     const own = madeIp('a', 'here', 'pods', ['10.1.0.5']);
     assert.match(door([own]) ?? '', / 10\.1\.0\.5:8080$/);
-    assert.match(door([{ ...own, status: { gateway: 'edge' } }]) ?? '', / ~10\.1\.0\.5:8080$/);
+    assert.match(door([{ ...own, status: { gateway: 'edge' } }]) ?? '', / 10\.1\.0\.5:8080$/);
     const external = object({
       kind: 'Subnet',
       metadata: { name: 'campus' },
@@ -92,7 +92,15 @@ describe('what a node does for Services', () => {
       },
     });
     const served = { loadBalancer: { ingress: [{ ip: '198.18.0.9' }] }, conditions: [{ type: pooledCondition }] };
-    assert.match(door([own, external], served) ?? '', / ~10\.1\.0\.5:8080$/);
+    assert.match(door([own, external], served) ?? '', / 10\.1\.0\.5:8080$/);
+    const hasSnat = (routes: object) =>
+      door([own, vpc('default', { nodeAttachment: { cidrs: ['100.64.0.0/16'] }, ...routes })])?.includes('| ~');
+    const reroute = { name: 'firewall', priority: 1, action: 'Reroute', nextHops: ['10.1.0.9'] };
+    assert.equal(hasSnat({ policyRoutes: [{ ...reroute, sources: ['10.1.0.0/29'] }] }), true);
+    assert.equal(hasSnat({ policyRoutes: [{ ...reroute, sources: ['10.1.0.16/29'] }] }), false);
+    assert.equal(hasSnat({ policyRoutes: [{ ...reroute, destinations: ['198.18.0.0/24'] }] }), false);
+    assert.equal(hasSnat({ staticRoutes: [{ name: 'a', source: '10.1.0.0/29', nextHops: ['10.1.0.9'] }] }), false);
+    assert.equal(hasSnat({ staticRoutes: [{ name: 'a', source: '10.1.0.0/29', blackhole: true }] }), true);
   });
 
   it('leaves the address of a Service in a Vpc that the node is not in to its Gateway', () => {

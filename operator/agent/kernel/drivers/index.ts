@@ -7,6 +7,7 @@ import { flowsDriver } from './flows.ts';
 import { KubeProxyDriver } from './kube-proxy.ts';
 import { checksumsDriver, linkDriver, nicAddressesDriver, podRoutesDriver, vethDriver } from './links.ts';
 import { NetnsDriver } from './netns.ts';
+import { replyFlowsDriver } from './reply-flows.ts';
 import { ruleDriver } from './rules.ts';
 import { SysctlDriver } from './sysctls.ts';
 import { TableDriver } from './tables.ts';
@@ -39,6 +40,7 @@ export const createDrivers = (): readonly Driver[] => [
   wireGuardPeersDriver,
   new KubeProxyDriver(),
   flowsDriver,
+  replyFlowsDriver,
   tunnelDevicesDriver,
   new ZoneLimitDriver(),
 ];

@@ -35,70 +35,84 @@ rows:
   Vpc/a Logical_Router_Policy 5:
     in: <Vpc/a Logical_Router>
     priority: 32616
-    match: ip4 && ip4.src == {10.1.0.0/16} && ip4.dst == {198.51.100.0/24} && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
+    match: ip4 && ip4.src == {10.1.0.0/16} && ip4.dst == {198.51.100.0/24} && ip4 && pkt.mark == 42 && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.65.0.2
   Vpc/a Logical_Router_Policy 6:
     in: <Vpc/a Logical_Router>
+    priority: 32616
+    match: ip4 && ip4.src == {10.1.0.0/16} && ip4.dst == {198.51.100.0/24} && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
+    action: reroute
+    nexthops:
+      - 100.65.0.2
+  Vpc/a Logical_Router_Policy 7:
+    in: <Vpc/a Logical_Router>
     priority: 32602
     match: ip4 && ip4.src == {10.1.0.0/16} && ip4.dst == {198.51.100.0/24}
     action: drop
-  Vpc/a Logical_Router_Policy 7:
+  Vpc/a Logical_Router_Policy 8:
     in: <Vpc/a Logical_Router>
     priority: 32452
     match: ip4 && ip4.dst == {10.1.1.0/24, 10.9.1.0/24}
     action: allow
     nexthops: []
-  Vpc/a Logical_Router_Policy 8:
+  Vpc/a Logical_Router_Policy 9:
     in: <Vpc/a Logical_Router>
     priority: 32316
     match: ip4 && (udp.dst == 53) && (ip4.dst == {10.1.1.0/24, 10.1.2.0/24, 100.65.0.0/24, 192.0.2.11/32, 10.9.0.0/16})
     action: allow
-  Vpc/a Logical_Router_Policy 9:
+  Vpc/a Logical_Router_Policy 10:
     in: <Vpc/a Logical_Router>
     priority: 32304
     match: ip4 && (udp.dst == 53) && ip4.src == 10.1.2.0/24
     action: drop
     nexthops: []
-  Vpc/a Logical_Router_Policy 10:
+  Vpc/a Logical_Router_Policy 11:
     in: <Vpc/a Logical_Router>
     priority: 32304
     match: ip4 && (udp.dst == 53) && ip4.src == 100.65.0.0/24
     action: drop
     nexthops: []
-  Vpc/a Logical_Router_Policy 11:
+  Vpc/a Logical_Router_Policy 12:
     in: <Vpc/a Logical_Router>
     priority: 32303
     match: ip4 && (udp.dst == 53) && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.65.0.2
-  Vpc/a Logical_Router_Policy 12:
+  Vpc/a Logical_Router_Policy 13:
+    in: <Vpc/a Logical_Router>
+    priority: 32316
+    match: ip4 && (udp.dst == 53) && ip4 && pkt.mark == 42 && is_chassis_resident("join/a/node/n1")
+    action: reroute
+    nexthops:
+      - 100.65.0.2
+  Vpc/a Logical_Router_Policy 14:
     in: <Vpc/a Logical_Router>
     priority: 32316
     match: ip4 && (udp.dst == 53) && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.65.0.2
-  Vpc/a Logical_Router_Policy 13:
+  Vpc/a Logical_Router_Policy 15:
     in: <Vpc/a Logical_Router>
     priority: 32302
     match: ip4 && (udp.dst == 53)
     action: drop
-  Vpc/a Logical_Router_Policy 14:
+  Vpc/a Logical_Router_Policy 16:
     in: <Vpc/a Logical_Router>
     priority: 32302
     match: ip6 && (udp.dst == 53)
     action: allow
     nexthops: []
-  Vpc/a Logical_Router_Policy 15:
+  Vpc/a Logical_Router_Policy 17:
     in: <Vpc/a Logical_Router>
     priority: 32152
     match: ip4 && ip4.src == {10.1.0.0/16}
     action: drop
     nexthops: []
-  Vpc/a Logical_Router_Policy 16:
+  Vpc/a Logical_Router_Policy 18:
     in: <Vpc/a Logical_Router>
     priority: 17000
     match: ip4.dst == {100.65.0.0/24, 10.9.0.0/16}
@@ -108,7 +122,7 @@ rows:
     ip_prefix: 0.0.0.0/0
     nexthop: 100.65.0.1
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 17:
+  Vpc/a Logical_Router_Policy 19:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip4
@@ -120,7 +134,7 @@ rows:
     ports:
       - <Subnet/nodes Logical_Switch_Port>
       - <Subnet/none Logical_Switch_Port>
-  Vpc/a Logical_Router_Policy 18:
+  Vpc/a Logical_Router_Policy 20:
     in: <Vpc/a Logical_Router>
     priority: 10500
     match: ip4.src == 100.65.0.0/24

@@ -62,26 +62,33 @@ rows:
   Vpc/a Logical_Router_Policy 7:
     in: <Vpc/a Logical_Router>
     priority: 32316
-    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4 && pkt.mark == 42 && is_chassis_resident("join/a/node/n1")
     action: reroute
     nexthops:
       - 100.64.0.2
   Vpc/a Logical_Router_Policy 8:
     in: <Vpc/a Logical_Router>
+    priority: 32316
+    match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54)) && ip4.dst == {169.254.0.0/18, 169.254.116.108/32} && is_chassis_resident("join/a/node/n1")
+    action: reroute
+    nexthops:
+      - 100.64.0.2
+  Vpc/a Logical_Router_Policy 9:
+    in: <Vpc/a Logical_Router>
     priority: 32302
     match: ip4 && ip4.src == {10.1.0.0/24} && (udp.dst == 53 || (tcp.dst >= 53 && tcp.dst <= 54))
     action: drop
-  Vpc/a Logical_Router_Policy 9:
+  Vpc/a Logical_Router_Policy 10:
     in: <Vpc/a Logical_Router>
     priority: 17000
     match: ip4.dst == {100.64.0.0/16, 192.168.0.0/16} || ip4.src == {10.1.0.128/25}
     action: allow
-  Vpc/a Logical_Router_Policy 10:
+  Vpc/a Logical_Router_Policy 11:
     in: <Vpc/a Logical_Router>
     priority: 17000
     match: ip6.dst == {fd00:100:64::/112, fd99::/48}
     action: allow
-  Vpc/a Logical_Router_Policy 11:
+  Vpc/a Logical_Router_Policy 12:
     in: <Vpc/a Logical_Router>
     priority: 17500
     match: ip4.dst == {10.96.0.0/16}
@@ -91,7 +98,7 @@ rows:
     ip_prefix: 0.0.0.0/0
     nexthop: 100.64.0.1
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 12:
+  Vpc/a Logical_Router_Policy 13:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip4
@@ -101,7 +108,7 @@ rows:
     ip_prefix: ::/0
     nexthop: fd00:100:64::1
     policy: dst-ip
-  Vpc/a Logical_Router_Policy 13:
+  Vpc/a Logical_Router_Policy 14:
     in: <Vpc/a Logical_Router>
     priority: 1
     match: ip6
@@ -112,12 +119,12 @@ rows:
       vpc: a
     ports:
       - <Subnet/web Logical_Switch_Port>
-  Vpc/a Logical_Router_Policy 14:
+  Vpc/a Logical_Router_Policy 15:
     in: <Vpc/a Logical_Router>
     priority: 10500
     match: ip4.src == 100.64.0.0/16
     action: drop
-  Vpc/a Logical_Router_Policy 15:
+  Vpc/a Logical_Router_Policy 16:
     in: <Vpc/a Logical_Router>
     priority: 10500
     match: ip6.src == fd00:100:64::/112

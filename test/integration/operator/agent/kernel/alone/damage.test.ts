@@ -5,10 +5,17 @@ import { type KernelObject, nameOf } from '../../../../../../src/kernel/objects.
 import { seed } from '../../../../../support/fuzz/seed.ts';
 import { BusyNode } from '../../../../../support/operator/agent/kernel/busy-node.ts';
 
-/** A new kind of object does not compile without an entry. These have tests in firewall.test.ts, or need the kernel's datapath (test/kernel). */
+/** A new kind of object does not compile without an entry. These have tests in firewall.test.ts or local-clients.test.ts, or need the kernel's datapath (test/kernel). */
 type Kind = Exclude<
   KernelObject['kind'],
-  'UntrackedPorts' | 'NoKubeProxy' | 'TunnelDevices' | 'WireGuard' | 'WireGuardPeers' | 'TunnelRoutes' | 'RouteMtu'
+  | 'ReplyFlows'
+  | 'UntrackedPorts'
+  | 'NoKubeProxy'
+  | 'TunnelDevices'
+  | 'WireGuard'
+  | 'WireGuardPeers'
+  | 'TunnelRoutes'
+  | 'RouteMtu'
 >;
 
 const damages: Readonly<Record<Kind, readonly string[]>> = {

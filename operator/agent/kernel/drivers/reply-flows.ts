@@ -1,0 +1,28 @@
+/** The OpenFlow flows in the integration bridge that mark replies. */
+import { type ReplyFlows, replyFlowChanges, replyFlowsRequest } from '../../../../src/kernel/reply-flows.ts';
+import { integrationBridge } from '../../../../src/model/port-names.ts';
+import { exchange } from '../../host/bridge-socket.ts';
+import { type Driver, refusal } from '../driver.ts';
+import { BRIDGE_TIMEOUT_MS } from './flows.ts';
+
+const send = (request: Buffer): Promise<readonly Buffer[]> => exchange(integrationBridge, request, BRIDGE_TIMEOUT_MS);
+const hasSockets = ({ paths }: ReplyFlows): boolean => paths.some(({ sockets }) => sockets.length > 0);
+
+/** Nothing reports that a restart of Open vSwitch, or of an unpatched ovn-controller, has deleted the flows. */
+export const replyFlowsDriver: Driver<ReplyFlows> = {
+  kinds: ['ReplyFlows'],
+  poll: (objects) => objects.some(hasSockets),
+  async plan(_place, [object]) {
+    if (!object) return [];
+    const replies = await send(replyFlowsRequest()).catch(refusal);
+    if (replies instanceof Error) {
+      // Other checks report a bridge that does not answer, and leftover flows do no harm.
+      if (hasSockets(object)) throw replies;
+      return [];
+    }
+    const changes = replyFlowChanges(object.paths, replies);
+    if (changes.length === 0) return [];
+    const text = `change ${changes.length} flows for replies`;
+    return [{ object, text, run: () => send(Buffer.concat(changes)) }];
+  },
+};
