@@ -1,6 +1,7 @@
 // OVN 26.03 and Open vSwitch, compiled from the locked source packages against the libraries of Debian stable.
+import { readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cachePath, madeOnce } from '../cached-folder.ts';
 import { CommandError, run } from '../command.ts';
@@ -18,9 +19,10 @@ const script = fileURLToPath(new URL('compile.sh', import.meta.url));
 /** Our own files that take part in the compilation. */
 export const ovnRecipe: readonly string[] = [
   script,
-  ...['northd-group-hash.patch', 'northd-reused-index.patch', 'openvswitch-4.patch', 'recirculation-depth.patch'].map(
-    (name) => join(script, '..', name),
-  ),
+  ...readdirSync(dirname(script))
+    .filter((name) => name.endsWith('.patch'))
+    .sort()
+    .map((name) => join(dirname(script), name)),
 ];
 
 const builds = new Map<Architecture, Promise<DebianPrograms>>();
