@@ -1,10 +1,12 @@
 /** The indexes of the store: how translations find what concerns them without looking at everything. */
+
 import { type Index, indexName, indexValue } from '../store/store.ts';
 import { isAllocated } from './addressing/ip-facts.ts';
 import type { Inputs, IPFacts, NodeNetworkFacts } from './facts.ts';
 import { labelTerms, requiredLabel, selectorTerms } from './kubernetes/selector.ts';
 import { mirrorClaim } from './mirror-sinks.ts';
 import { podSetKey, subjectOf } from './policies/pod-sets.ts';
+import { serviceShardIndex } from './service-shards.ts';
 import { claimIndexes } from './vpc-claims.ts';
 
 /** Subnets by the Vpc that they name. */
@@ -330,6 +332,7 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'Subnet',
     values: ({ spec }: Inputs['Subnet']) => selectorTerms(spec.namespaceSelector),
   },
+  serviceShardIndex,
   { name: sessionsOfNamespace, kind: 'MirrorSession', values: ({ meta }: Inputs['MirrorSession']) => [meta.namespace] },
   {
     name: requestsOfShare,

@@ -4,6 +4,7 @@
  */
 
 import { ipOfPod } from '../model/addressing/pod-ip.ts';
+import { byService } from '../model/service-shards.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { configOf } from '../topology/addressing/join-network.ts';
 import { interfacesOfPod } from '../topology/attachments/attachments.ts';
@@ -40,7 +41,7 @@ export function watchNeeds(world: World<AgentInputs>, node: string): WatchNeeds 
       ...world.all('Pod').flatMap((key) => needOfPod(world, key) ?? []),
       ...world.all('IP').flatMap((key) => needOfIP(world, node, key) ?? []),
     ],
-    hiddenSlices: world.derive(missesAnySlices, node),
+    hiddenSlices: world.derive(servicesMissingSlices, node).some((shard) => shard.size > 0),
   };
 }
 
@@ -63,10 +64,10 @@ function needOfIP(world: World<AgentInputs>, node: string, key: string): Namespa
   return { object: `IP/${key}`, namespace: ip.meta.namespace, isMachine, isLikely: true };
 }
 
-const missesAnySlices: Derivation<AgentInputs, boolean> = {
-  name: 'missesAnySlices',
-  compute: (world, node) => world.all('Service').some((key) => world.derive(missesSlices, node, key)),
-};
+const servicesMissingSlices = byService(
+  'servicesMissingSlices',
+  (world: World<AgentInputs>, key, node) => world.derive(missesSlices, node, key) || undefined,
+);
 
 const missesSlices: Derivation<AgentInputs, boolean, [node: string, service: string]> = {
   name: 'missesSlices',

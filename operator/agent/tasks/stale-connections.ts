@@ -4,7 +4,7 @@ import { formatAddress } from '../../../src/net/address.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { addressKey } from '../../../src/node/connections/gateway-snat.ts';
 import { isOutdated, movedFloatingAddresses, nodeSnatRules } from '../../../src/node/connections/stale-snat.ts';
-import { tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
+import { removedTcpEndpoints, type TcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
 import { floatingInto } from '../../../src/node/egress/floating-addresses.ts';
 import { type NodeEgress, nodeEgress } from '../../../src/node/egress/node-egress.ts';
 import { local } from '../../../src/node/facts.ts';
@@ -101,7 +101,7 @@ const connecting = ['--state', 'SYN_SENT'] as const;
  * and never get another endpoint. Established connections stay, because a removed endpoint may still serve them.
  */
 export function staleConnectionAttempts({ store, followed, log }: Core): Task {
-  let current: ReadonlyMap<string, ReadonlySet<string>> = new Map();
+  let current: TcpEndpoints = [];
   let suspects: ReadonlySet<string> = new Set();
   const sweeps = new Sweeps<string>(async (endpoints, signal) => {
     const removed = new Set(endpoints);
@@ -134,10 +134,7 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
     'TCP endpoints',
     (world) => world.derive(tcpEndpoints, ''),
     (services) => {
-      for (const [key, before] of current) {
-        const now = services.get(key);
-        if (now !== before) for (const endpoint of before) if (!now?.has(endpoint)) sweeps.add(endpoint);
-      }
+      for (const endpoint of removedTcpEndpoints(current, services)) sweeps.add(endpoint);
       current = services;
     },
   );

@@ -1,14 +1,26 @@
 /** The endpoints that new TCP connections to Services can get. */
+
 import type { Inputs } from '../../model/facts.ts';
+import { type ByService, byService } from '../../model/service-shards.ts';
 import { hostPort } from '../../net/text.ts';
-import type { Derivation } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
 
-/** The endpoints as `address:port`, by Service. The set of a Service that has not changed is the same object as before. */
-export const tcpEndpoints: Derivation<Inputs, ReadonlyMap<string, ReadonlySet<string>>> = {
-  name: 'tcpEndpoints',
-  compute: (world) => new Map(world.all('Service').map((key) => [key, world.derive(ofService, key)])),
-};
+/** The endpoints as `address:port`, by Service. */
+export type TcpEndpoints = ByService<ReadonlySet<string>>;
+
+export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => world.derive(ofService, key));
+
+/** The endpoints that some Service has lost. */
+export function* removedTcpEndpoints(before: TcpEndpoints, now: TcpEndpoints): Iterable<string> {
+  for (const [shard, services] of before.entries()) {
+    if (services === now[shard]) continue;
+    for (const [key, endpoints] of services) {
+      const remaining = now[shard]?.get(key);
+      if (remaining !== endpoints) for (const endpoint of endpoints) if (!remaining?.has(endpoint)) yield endpoint;
+    }
+  }
+}
 
 const ofService: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'tcpEndpointsOfService',

@@ -8,6 +8,7 @@ import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
 import { familyOf, formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, networkOfOne, outermost, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -169,9 +170,9 @@ export const routesIntoVpc: Derivation<Inputs, readonly PodRoute[] | undefined> 
 const externalAddressesIn: Derivation<Inputs, readonly string[]> = {
   name: 'externalAddressesIn',
   compute: (world, vpc) =>
-    world
-      .all('Service')
-      .flatMap((key) => (world.derive(isServedIn, key, vpc) ? world.derive(externalNetworks, key) : [])),
+    externalServices(world).flatMap((key) =>
+      world.derive(isServedIn, key, vpc) ? world.derive(externalNetworks, key) : [],
+    ),
 };
 
 /** Floating addresses, and external addresses of Services, that lead to pods of a peered Vpc. These answer across the peering. */
@@ -184,7 +185,7 @@ function externalAddressesAcross(world: World<Inputs>, { vpc, cidrs }: ReachedRa
   const floating = world.derive(floatingInto, vpc).filter(({ pod }) => isReached(pod));
   return [
     ...floating.map(({ address }) => formatCidr(networkOfOne(address))),
-    ...world.all('Service').flatMap((key) => {
+    ...externalServices(world).flatMap((key) => {
       const networks = world.derive(externalNetworks, key);
       const isServed =
         networks.length > 0 && world.derive(endpointsOfService, key).some(({ address }) => isReached(address));
@@ -192,6 +193,17 @@ function externalAddressesAcross(world: World<Inputs>, { vpc, cidrs }: ReachedRa
     }),
   ];
 }
+
+const withExternalNetworks = byService(
+  'withExternalNetworks',
+  (world: World<Inputs>, key) => world.derive(externalNetworks, key).length > 0 || undefined,
+);
+
+/** The keys of the Services that have external addresses, sorted. */
+const externalServices = (world: World<Inputs>): readonly string[] =>
+  entriesOf(world.derive(withExternalNetworks, ''))
+    .map(([key]) => key)
+    .sort();
 
 const externalNetworks: Derivation<Inputs, readonly string[]> = {
   name: 'externalNetworksOfService',

@@ -1,7 +1,9 @@
 /** What a node's agent needs to know to read DNS answers for policies with domain names. */
+
 import { compare } from '../../model/precedence.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
-import type { Derivation } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { domainNames } from '../../topology/names/learned-addresses.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
@@ -45,6 +47,11 @@ export const namesOnNode: Derivation<AgentInputs, NamesOnNode> = {
   },
 };
 
+const loadBalancers = byService('loadBalancerAddresses', (world: World<AgentInputs>, key) => {
+  const { meta, ingress } = world.get('Service', key)!;
+  return ingress.length > 0 ? { namespace: meta.namespace, ingress } : undefined;
+});
+
 const externalHolders: Derivation<AgentInputs, NamesOnNode['holders']> = {
   name: 'externalHolders',
   compute(world) {
@@ -54,8 +61,7 @@ const externalHolders: Derivation<AgentInputs, NamesOnNode['holders']> = {
     };
     for (const { meta, spec, held } of world.all('IP').flatMap((key) => world.get('IP', key) ?? []))
       if (spec.floating) add(meta.namespace, [held.ipv4, held.ipv6]);
-    for (const { meta, ingress } of world.all('Service').flatMap((key) => world.get('Service', key) ?? []))
-      add(meta.namespace, ingress);
+    for (const [, { namespace, ingress }] of entriesOf(world.derive(loadBalancers, ''))) add(namespace, ingress);
     return holders;
   },
 };

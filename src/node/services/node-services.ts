@@ -7,7 +7,8 @@
  */
 
 import { byAge, compare } from '../../model/precedence.ts';
-import type { Derivation } from '../../store/store.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { isForwarded } from '../../topology/services/services.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import type { AgentInputs } from '../facts.ts';
@@ -36,20 +37,25 @@ export interface NodeServices {
   readonly healthChecks: readonly HealthCheck[];
 }
 
+/** The Services for which a node does anything. OVN alone serves most Services, and their changes end here. */
+const servedByNode = byService('servedByNode', (world: World<AgentInputs>, key, node) => {
+  const service = world.get('Service', key);
+  if (!service || !isForwarded(service)) return undefined;
+  const work = world.derive(serviceOnNode, node, key);
+  const isServed = work.forwards.length > 0 || work.guards.length > 0 || work.healthCheck !== undefined;
+  return isServed ? { meta: service.meta, work } : undefined;
+});
+
 /** What a node does; `undefined` while its attachments are not known. */
 export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
   name: 'nodeServices',
   compute(world, node) {
     const attachments = world.derive(nodeAttachments, node);
     if (!attachments) return undefined;
-    const services = world
-      .all('Service')
-      .flatMap((key) => {
-        const service = world.get('Service', key);
-        return service && isForwarded(service) ? [{ key, meta: service.meta }] : [];
-      })
+    const services = entriesOf(world.derive(servedByNode, node))
+      .map(([, service]) => service)
       .sort(byAge)
-      .map(({ key }) => world.derive(serviceOnNode, node, key));
+      .map(({ work }) => work);
     const pods = world.all('Pod').map((key) => world.derive(hostPorts, node, key));
     return {
       interfaces: attachments.map((each) => each.interface).sort(compare),

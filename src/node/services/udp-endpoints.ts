@@ -1,5 +1,7 @@
 /** Which endpoints OVN may choose for the UDP ports of Services. A flow to any other endpoint is stale. */
+
 import type { Inputs } from '../../model/facts.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
 import { familyOf } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { wantsStrict } from '../../topology/addressing/enforcement.ts';
@@ -19,14 +21,13 @@ export interface UdpEndpoint {
 /** Those of all Services. The list of a Service that has not changed is the same object as before. */
 export const udpEndpoints: Derivation<Inputs, ReadonlyMap<string, readonly UdpEndpoint[]>> = {
   name: 'udpEndpoints',
-  compute: (world) =>
-    new Map(
-      world
-        .all('Service')
-        .map((key) => [key, world.derive(ofService, key)] as const)
-        .filter(([, endpoints]) => endpoints.length > 0),
-    ),
+  compute: (world) => new Map(entriesOf(world.derive(ofUdpServices, ''))),
 };
+
+const ofUdpServices = byService('endpointsOfUdpServices', (world: World<Inputs>, key) => {
+  const endpoints = world.derive(ofService, key);
+  return endpoints.length > 0 ? endpoints : undefined;
+});
 
 const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
   name: 'udpEndpointsOfService',

@@ -1,0 +1,51 @@
+/**
+ * Services in a fixed number of shards. A derivation that reads every Service is verified against all of them after each change.
+ * One that reads the shards is verified against the shards, and against the Services of the one shard that changed.
+ */
+import { type Derivation, type Index, indexName, type Key, type World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+
+/** About the square root of the number of Services in a large cluster. */
+const SHARDS = 64;
+const shards = Array.from({ length: SHARDS }, (_, shard) => String(shard));
+const servicesOfShard = indexName('Service by shard');
+
+function shardOf(key: Key): string {
+  let hash = 0;
+  for (let at = 0; at < key.length; at++) hash = (hash * 131 + key.charCodeAt(at)) % 65_521;
+  return shards[hash % SHARDS]!;
+}
+
+export const serviceShardIndex: Index<Inputs> = {
+  name: servicesOfShard,
+  kind: 'Service',
+  values: (_service, key) => [shardOf(key)],
+};
+
+/** Values by Service, in one map for each shard. The map of a shard that has not changed is the same object as before. */
+export type ByService<V> = readonly ReadonlyMap<Key, V>[];
+
+/**
+ * A derivation with a value for each Service.
+ * @param compute gets the key of the derivation as its last argument, and returns `undefined` to leave a Service out
+ */
+export function byService<I, V>(
+  name: string,
+  compute: (world: World<I>, service: Key, key: string) => V | undefined,
+): Derivation<I, ByService<V>> {
+  const ofShard: Derivation<I, ReadonlyMap<Key, V>, [key: string, shard: string]> = {
+    name: `${name}OfShard`,
+    compute(world, key, shard) {
+      const values = new Map<Key, V>();
+      for (const service of world.list(servicesOfShard, shard)) {
+        const value = compute(world, service, key);
+        if (value !== undefined) values.set(service, value);
+      }
+      return values;
+    },
+  };
+  return { name, compute: (world, key) => shards.map((shard) => world.derive(ofShard, key, shard)) };
+}
+
+/** The entries of all shards. */
+export const entriesOf = <V>(all: ByService<V>): readonly (readonly [Key, V])[] => all.flatMap((shard) => [...shard]);
