@@ -52,7 +52,7 @@ install -D -m 644 -t "$result/usr/share/openvswitch" vswitchd/vswitch.ovsschema 
 cd "$work/ovn"
 result=$results/ovn
 apply northd-group-hash.patch northd-reused-index.patch openvswitch-4.patch
-apply controller-port-security.patch controller-foreign-flows.patch routed-shortcut.patch
+apply controller-port-security.patch controller-foreign-flows.patch routed-shortcut.patch controller-deleted-port.patch
 configure --with-dbdir=/var/lib/ovn --with-ovs-source="$work/openvswitch"
 programs usr/bin northd/ovn-northd controller/ovn-controller utilities/ovn-appctl utilities/ovn-nbctl utilities/ovn-sbctl utilities/ovn-trace
 install -D -m 644 -t "$result/usr/share/ovn" ovn-nb.ovsschema ovn-sb.ovsschema
