@@ -366,6 +366,12 @@ spec:
                   enum:
                     - Enabled
                     - Disabled
+                routedShortcut:
+                  type: string
+                  description: Whether a node omits most OpenFlow rules of the Subnets in which it has no pod. This saves memory and CPU time, and does not change which packets are delivered. Only the bundled OVN 26.03 supports it. If omitted, the feature is on.
+                  enum:
+                    - Enabled
+                    - Disabled
                 connectionsPerPod:
                   type: integer
                   description: The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.

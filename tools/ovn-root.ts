@@ -6,7 +6,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { cachePath, madeOnce } from './cached-folder.ts';
 import { run, searchPath } from './command.ts';
-import type { DebianPrograms } from './debian-programs.ts';
+import { DebianPrograms } from './debian-programs.ts';
 import { ovnPackages, ovnPrograms, usedOvnVersion } from './ovn-packages.ts';
 
 /** OVN versions that the suite knows: Debian 12's own, Debian 13's, and the long-term release 26.03 (the default). */
@@ -51,6 +51,21 @@ export async function ovnRoot(version: OvnVersion, log: (line: string) => void =
   const debian = await ovnPackages(version, 'amd64', log).catch((error: unknown) => {
     throw new OvnUnavailableError(version, error instanceof Error ? error.message : String(error), error);
   });
+  return unpackedRoot(version, debian);
+}
+
+/**
+ * Debian's build of OVN 26.03, for comparisons with ours.
+ * @throws OvnUnavailableError when Debian no longer has the packages
+ */
+export async function unpatchedOvnRoot(log: (line: string) => void): Promise<OvnRoot> {
+  const debian = await DebianPrograms.of('ovn-26.03', log, 'amd64');
+  if (usedOvnVersion('26.03', {}) !== '26.03')
+    throw new OvnUnavailableError('26.03', 'its locked packages are gone; run "make lock"');
+  return unpackedRoot('26.03', debian);
+}
+
+async function unpackedRoot(version: Exclude<OvnVersion, '23.03'>, debian: DebianPrograms): Promise<OvnRoot> {
   const root = await madeOnce(cachePath('ovn', debian.key), (folder) => writeWrappers(version, debian, folder));
   const share = join(debian.tree, 'usr', 'share');
   return {

@@ -36848,6 +36848,7 @@ const schema32 = {
         policyRanges: { type: 'string', enum: ['Exact', 'Legacy'] },
         misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
+        routedShortcut: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
         clusterServices: {
           type: 'array',
@@ -38463,15 +38464,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data34 = data3.connectionsPerPod;
-          if (!(typeof data34 == 'number' && !(data34 % 1) && !isNaN(data34) && isFinite(data34))) {
+        if (data3.routedShortcut !== undefined) {
+          const data34 = data3.routedShortcut;
+          if (typeof data34 !== 'string') {
             const err88 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err88];
@@ -38480,49 +38481,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data34 == 'number' && isFinite(data34)) {
-            if (data34 > 100000000 || isNaN(data34)) {
-              const err89 = {
+          if (!(data34 === 'Enabled' || data34 === 'Disabled')) {
+            const err89 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err89];
+            } else {
+              vErrors.push(err89);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data35 = data3.connectionsPerPod;
+          if (!(typeof data35 == 'number' && !(data35 % 1) && !isNaN(data35) && isFinite(data35))) {
+            const err90 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err90];
+            } else {
+              vErrors.push(err90);
+            }
+            errors++;
+          }
+          if (typeof data35 == 'number' && isFinite(data35)) {
+            if (data35 > 100000000 || isNaN(data35)) {
+              const err91 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 100000000 },
                 message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err89];
-              } else {
-                vErrors.push(err89);
-              }
-              errors++;
-            }
-            if (data34 < 0 || isNaN(data34)) {
-              const err90 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err90];
-              } else {
-                vErrors.push(err90);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data35 = data3.clusterServices;
-          if (Array.isArray(data35)) {
-            if (data35.length > 16) {
-              const err91 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err91];
@@ -38531,12 +38530,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data35.length;
+            if (data35 < 0 || isNaN(data35)) {
+              const err92 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err92];
+              } else {
+                vErrors.push(err92);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data36 = data3.clusterServices;
+          if (Array.isArray(data36)) {
+            if (data36.length > 16) {
+              const err93 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err93];
+              } else {
+                vErrors.push(err93);
+              }
+              errors++;
+            }
+            const len6 = data36.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data36 = data35[i6];
-              if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
-                if (data36.namespace === undefined) {
-                  const err92 = {
+              const data37 = data36[i6];
+              if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
+                if (data37.namespace === undefined) {
+                  const err94 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38544,14 +38578,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err92];
+                    vErrors = [err94];
                   } else {
-                    vErrors.push(err92);
+                    vErrors.push(err94);
                   }
                   errors++;
                 }
-                if (data36.name === undefined) {
-                  const err93 = {
+                if (data37.name === undefined) {
+                  const err95 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38559,54 +38593,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err93];
+                    vErrors = [err95];
                   } else {
-                    vErrors.push(err93);
+                    vErrors.push(err95);
                   }
                   errors++;
                 }
-                for (const key4 in data36) {
+                for (const key4 in data37) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err94 = {
+                    const err96 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err94];
-                    } else {
-                      vErrors.push(err94);
-                    }
-                    errors++;
-                  }
-                }
-                if (data36.namespace !== undefined) {
-                  const data37 = data36.namespace;
-                  if (typeof data37 === 'string') {
-                    if (data37.length > 63) {
-                      const err95 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err95];
-                      } else {
-                        vErrors.push(err95);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err96 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err96];
@@ -38616,13 +38616,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data36.name !== undefined) {
-                  const data38 = data36.name;
+                if (data37.namespace !== undefined) {
+                  const data38 = data37.namespace;
                   if (typeof data38 === 'string') {
                     if (data38.length > 63) {
                       const err97 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -38636,8 +38636,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err98 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -38650,8 +38650,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data37.name !== undefined) {
+                  const data39 = data37.name;
+                  if (typeof data39 === 'string') {
+                    if (data39.length > 63) {
+                      const err99 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err99];
+                      } else {
+                        vErrors.push(err99);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err100 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err100];
+                    } else {
+                      vErrors.push(err100);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err99 = {
+                const err101 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -38659,15 +38693,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err99];
+                  vErrors = [err101];
                 } else {
-                  vErrors.push(err99);
+                  vErrors.push(err101);
                 }
                 errors++;
               }
             }
           } else {
-            const err100 = {
+            const err102 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -38675,18 +38709,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err100];
+              vErrors = [err102];
             } else {
-              vErrors.push(err100);
+              vErrors.push(err102);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data39 = data3.dns;
-          if (data39 && typeof data39 == 'object' && !Array.isArray(data39)) {
-            if (data39.service === undefined) {
-              const err101 = {
+          const data40 = data3.dns;
+          if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
+            if (data40.service === undefined) {
+              const err103 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -38694,14 +38728,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err101];
+                vErrors = [err103];
               } else {
-                vErrors.push(err101);
+                vErrors.push(err103);
               }
               errors++;
             }
-            if (data39.retentionSeconds === undefined) {
-              const err102 = {
+            if (data40.retentionSeconds === undefined) {
+              const err104 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -38709,15 +38743,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err102];
+                vErrors = [err104];
               } else {
-                vErrors.push(err102);
+                vErrors.push(err104);
               }
               errors++;
             }
-            for (const key5 in data39) {
+            for (const key5 in data40) {
               if (!(key5 === 'service' || key5 === 'clusterDomain' || key5 === 'retentionSeconds')) {
-                const err103 = {
+                const err105 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -38725,18 +38759,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err103];
+                  vErrors = [err105];
                 } else {
-                  vErrors.push(err103);
+                  vErrors.push(err105);
                 }
                 errors++;
               }
             }
-            if (data39.service !== undefined) {
-              const data40 = data39.service;
-              if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
-                if (data40.namespace === undefined) {
-                  const err104 = {
+            if (data40.service !== undefined) {
+              const data41 = data40.service;
+              if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
+                if (data41.namespace === undefined) {
+                  const err106 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38744,14 +38778,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err104];
+                    vErrors = [err106];
                   } else {
-                    vErrors.push(err104);
+                    vErrors.push(err106);
                   }
                   errors++;
                 }
-                if (data40.name === undefined) {
-                  const err105 = {
+                if (data41.name === undefined) {
+                  const err107 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38759,55 +38793,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err105];
+                    vErrors = [err107];
                   } else {
-                    vErrors.push(err105);
+                    vErrors.push(err107);
                   }
                   errors++;
                 }
-                for (const key6 in data40) {
+                for (const key6 in data41) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err106 = {
+                    const err108 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err106];
-                    } else {
-                      vErrors.push(err106);
-                    }
-                    errors++;
-                  }
-                }
-                if (data40.namespace !== undefined) {
-                  const data41 = data40.namespace;
-                  if (typeof data41 === 'string') {
-                    if (data41.length > 63) {
-                      const err107 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err107];
-                      } else {
-                        vErrors.push(err107);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err108 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err108];
@@ -38817,13 +38816,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data40.name !== undefined) {
-                  const data42 = data40.name;
+                if (data41.namespace !== undefined) {
+                  const data42 = data41.namespace;
                   if (typeof data42 === 'string') {
                     if (data42.length > 63) {
                       const err109 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -38837,8 +38837,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err110 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -38851,47 +38851,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data41.name !== undefined) {
+                  const data43 = data41.name;
+                  if (typeof data43 === 'string') {
+                    if (data43.length > 63) {
+                      const err111 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err111];
+                      } else {
+                        vErrors.push(err111);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err112 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err112];
+                    } else {
+                      vErrors.push(err112);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err111 = {
+                const err113 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err111];
-                } else {
-                  vErrors.push(err111);
-                }
-                errors++;
-              }
-            }
-            if (data39.clusterDomain !== undefined) {
-              const data43 = data39.clusterDomain;
-              if (typeof data43 === 'string') {
-                if (data43.length > 253) {
-                  const err112 = {
-                    instancePath: instancePath + '/spec/dns/clusterDomain',
-                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err112];
-                  } else {
-                    vErrors.push(err112);
-                  }
-                  errors++;
-                }
-              } else {
-                const err113 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err113];
@@ -38901,10 +38901,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data39.retentionSeconds !== undefined) {
-              const data44 = data39.retentionSeconds;
-              if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
-                const err114 = {
+            if (data40.clusterDomain !== undefined) {
+              const data44 = data40.clusterDomain;
+              if (typeof data44 === 'string') {
+                if (data44.length > 253) {
+                  const err114 = {
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err114];
+                  } else {
+                    vErrors.push(err114);
+                  }
+                  errors++;
+                }
+              } else {
+                const err115 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err115];
+                } else {
+                  vErrors.push(err115);
+                }
+                errors++;
+              }
+            }
+            if (data40.retentionSeconds !== undefined) {
+              const data45 = data40.retentionSeconds;
+              if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
+                const err116 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -38912,15 +38946,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err114];
+                  vErrors = [err116];
                 } else {
-                  vErrors.push(err114);
+                  vErrors.push(err116);
                 }
                 errors++;
               }
-              if (typeof data44 == 'number' && isFinite(data44)) {
-                if (data44 > 604800 || isNaN(data44)) {
-                  const err115 = {
+              if (typeof data45 == 'number' && isFinite(data45)) {
+                if (data45 > 604800 || isNaN(data45)) {
+                  const err117 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -38928,14 +38962,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err115];
+                    vErrors = [err117];
                   } else {
-                    vErrors.push(err115);
+                    vErrors.push(err117);
                   }
                   errors++;
                 }
-                if (data44 < 60 || isNaN(data44)) {
-                  const err116 = {
+                if (data45 < 60 || isNaN(data45)) {
+                  const err118 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -38943,16 +38977,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err116];
+                    vErrors = [err118];
                   } else {
-                    vErrors.push(err116);
+                    vErrors.push(err118);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err117 = {
+            const err119 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -38960,17 +38994,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err117];
+              vErrors = [err119];
             } else {
-              vErrors.push(err117);
+              vErrors.push(err119);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data45 = data3.flowHistoryMinutes;
-          if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
-            const err118 = {
+          const data46 = data3.flowHistoryMinutes;
+          if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
+            const err120 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -38978,55 +39012,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err118];
+              vErrors = [err120];
             } else {
-              vErrors.push(err118);
+              vErrors.push(err120);
             }
             errors++;
           }
-          if (typeof data45 == 'number' && isFinite(data45)) {
-            if (data45 > 60 || isNaN(data45)) {
-              const err119 = {
+          if (typeof data46 == 'number' && isFinite(data46)) {
+            if (data46 > 60 || isNaN(data46)) {
+              const err121 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err119];
-              } else {
-                vErrors.push(err119);
-              }
-              errors++;
-            }
-            if (data45 < 1 || isNaN(data45)) {
-              const err120 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err120];
-              } else {
-                vErrors.push(err120);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data46 = data3.bfd;
-          if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
-            if (data46.minRxMilliseconds === undefined) {
-              const err121 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err121];
@@ -39035,13 +39034,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data46.minTxMilliseconds === undefined) {
+            if (data46 < 1 || isNaN(data46)) {
               const err122 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err122];
@@ -39050,13 +39049,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data46.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data47 = data3.bfd;
+          if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
+            if (data47.minRxMilliseconds === undefined) {
               const err123 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err123];
@@ -39065,9 +39069,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data46) {
+            if (data47.minTxMilliseconds === undefined) {
+              const err124 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err124];
+              } else {
+                vErrors.push(err124);
+              }
+              errors++;
+            }
+            if (data47.multiplier === undefined) {
+              const err125 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err125];
+              } else {
+                vErrors.push(err125);
+              }
+              errors++;
+            }
+            for (const key7 in data47) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err124 = {
+                const err126 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -39075,17 +39109,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err124];
+                  vErrors = [err126];
                 } else {
-                  vErrors.push(err124);
+                  vErrors.push(err126);
                 }
                 errors++;
               }
             }
-            if (data46.minRxMilliseconds !== undefined) {
-              const data47 = data46.minRxMilliseconds;
-              if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
-                const err125 = {
+            if (data47.minRxMilliseconds !== undefined) {
+              const data48 = data47.minRxMilliseconds;
+              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
+                const err127 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -39093,15 +39127,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err125];
+                  vErrors = [err127];
                 } else {
-                  vErrors.push(err125);
+                  vErrors.push(err127);
                 }
                 errors++;
               }
-              if (typeof data47 == 'number' && isFinite(data47)) {
-                if (data47 > 60000 || isNaN(data47)) {
-                  const err126 = {
+              if (typeof data48 == 'number' && isFinite(data48)) {
+                if (data48 > 60000 || isNaN(data48)) {
+                  const err128 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -39109,54 +39143,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err126];
+                    vErrors = [err128];
                   } else {
-                    vErrors.push(err126);
+                    vErrors.push(err128);
                   }
                   errors++;
                 }
-                if (data47 < 100 || isNaN(data47)) {
-                  const err127 = {
+                if (data48 < 100 || isNaN(data48)) {
+                  const err129 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err127];
-                  } else {
-                    vErrors.push(err127);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data46.minTxMilliseconds !== undefined) {
-              const data48 = data46.minTxMilliseconds;
-              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
-                const err128 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err128];
-                } else {
-                  vErrors.push(err128);
-                }
-                errors++;
-              }
-              if (typeof data48 == 'number' && isFinite(data48)) {
-                if (data48 > 60000 || isNaN(data48)) {
-                  const err129 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err129];
@@ -39165,48 +39164,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data48 < 100 || isNaN(data48)) {
-                  const err130 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err130];
-                  } else {
-                    vErrors.push(err130);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data46.multiplier !== undefined) {
-              const data49 = data46.multiplier;
+            if (data47.minTxMilliseconds !== undefined) {
+              const data49 = data47.minTxMilliseconds;
               if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
-                const err131 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err130 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err131];
+                  vErrors = [err130];
                 } else {
-                  vErrors.push(err131);
+                  vErrors.push(err130);
                 }
                 errors++;
               }
               if (typeof data49 == 'number' && isFinite(data49)) {
-                if (data49 > 20 || isNaN(data49)) {
-                  const err132 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data49 > 60000 || isNaN(data49)) {
+                  const err131 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err131];
+                  } else {
+                    vErrors.push(err131);
+                  }
+                  errors++;
+                }
+                if (data49 < 100 || isNaN(data49)) {
+                  const err132 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err132];
@@ -39215,8 +39214,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data49 < 2 || isNaN(data49)) {
-                  const err133 = {
+              }
+            }
+            if (data47.multiplier !== undefined) {
+              const data50 = data47.multiplier;
+              if (!(typeof data50 == 'number' && !(data50 % 1) && !isNaN(data50) && isFinite(data50))) {
+                const err133 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err133];
+                } else {
+                  vErrors.push(err133);
+                }
+                errors++;
+              }
+              if (typeof data50 == 'number' && isFinite(data50)) {
+                if (data50 > 20 || isNaN(data50)) {
+                  const err134 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err134];
+                  } else {
+                    vErrors.push(err134);
+                  }
+                  errors++;
+                }
+                if (data50 < 2 || isNaN(data50)) {
+                  const err135 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -39224,16 +39258,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err133];
+                    vErrors = [err135];
                   } else {
-                    vErrors.push(err133);
+                    vErrors.push(err135);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err134 = {
+            const err136 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -39241,18 +39275,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err134];
+              vErrors = [err136];
             } else {
-              vErrors.push(err134);
+              vErrors.push(err136);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data50 = data3.mirroring;
-          if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-            if (data50.nodeInterfaces === undefined) {
-              const err135 = {
+          const data51 = data3.mirroring;
+          if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+            if (data51.nodeInterfaces === undefined) {
+              const err137 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -39260,13 +39294,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err135];
+                vErrors = [err137];
               } else {
-                vErrors.push(err135);
+                vErrors.push(err137);
               }
               errors++;
             }
-            for (const key8 in data50) {
+            for (const key8 in data51) {
               if (
                 !(
                   key8 === 'nodeInterfaces' ||
@@ -39276,47 +39310,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
-                const err136 = {
+                const err138 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err136];
-                } else {
-                  vErrors.push(err136);
-                }
-                errors++;
-              }
-            }
-            if (data50.nodeInterfaces !== undefined) {
-              const data51 = data50.nodeInterfaces;
-              if (typeof data51 !== 'string') {
-                const err137 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err137];
-                } else {
-                  vErrors.push(err137);
-                }
-                errors++;
-              }
-              if (!(data51 === 'Allowed' || data51 === 'Denied')) {
-                const err138 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err138];
@@ -39326,11 +39325,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data50.collectors !== undefined) {
-              const data52 = data50.collectors;
-              if (Array.isArray(data52)) {
-                if (data52.length > 32) {
-                  const err139 = {
+            if (data51.nodeInterfaces !== undefined) {
+              const data52 = data51.nodeInterfaces;
+              if (typeof data52 !== 'string') {
+                const err139 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err139];
+                } else {
+                  vErrors.push(err139);
+                }
+                errors++;
+              }
+              if (!(data52 === 'Allowed' || data52 === 'Denied')) {
+                const err140 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err140];
+                } else {
+                  vErrors.push(err140);
+                }
+                errors++;
+              }
+            }
+            if (data51.collectors !== undefined) {
+              const data53 = data51.collectors;
+              if (Array.isArray(data53)) {
+                if (data53.length > 32) {
+                  const err141 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -39338,18 +39372,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err139];
+                    vErrors = [err141];
                   } else {
-                    vErrors.push(err139);
+                    vErrors.push(err141);
                   }
                   errors++;
                 }
-                const len7 = data52.length;
+                const len7 = data53.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data53 = data52[i7];
-                  if (typeof data53 === 'string') {
-                    if (data53.length > 64) {
-                      const err140 = {
+                  const data54 = data53[i7];
+                  if (typeof data54 === 'string') {
+                    if (data54.length > 64) {
+                      const err142 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -39357,14 +39391,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err140];
+                        vErrors = [err142];
                       } else {
-                        vErrors.push(err140);
+                        vErrors.push(err142);
                       }
                       errors++;
                     }
                   } else {
-                    const err141 = {
+                    const err143 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -39372,25 +39406,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err141];
+                      vErrors = [err143];
                     } else {
-                      vErrors.push(err141);
+                      vErrors.push(err143);
                     }
                     errors++;
                   }
                 }
-                let i8 = data52.length;
+                let i8 = data53.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data52[i8];
+                    const item0 = data53[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err142 = {
+                      const err144 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -39398,9 +39432,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err142];
+                        vErrors = [err144];
                       } else {
-                        vErrors.push(err142);
+                        vErrors.push(err144);
                       }
                       errors++;
                       break;
@@ -39409,7 +39443,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err143 = {
+                const err145 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -39417,19 +39451,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err143];
+                  vErrors = [err145];
                 } else {
-                  vErrors.push(err143);
+                  vErrors.push(err145);
                 }
                 errors++;
               }
             }
-            if (data50.namespaceSelector !== undefined) {
-              const data54 = data50.namespaceSelector;
-              if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                for (const key9 in data54) {
+            if (data51.namespaceSelector !== undefined) {
+              const data55 = data51.namespaceSelector;
+              if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
+                for (const key9 in data55) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err144 = {
+                    const err146 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -39438,18 +39472,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err144];
+                      vErrors = [err146];
                     } else {
-                      vErrors.push(err144);
+                      vErrors.push(err146);
                     }
                     errors++;
                   }
                 }
-                if (data54.matchLabels !== undefined) {
-                  const data55 = data54.matchLabels;
-                  if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
-                    if (Object.keys(data55).length > 32) {
-                      const err145 = {
+                if (data55.matchLabels !== undefined) {
+                  const data56 = data55.matchLabels;
+                  if (data56 && typeof data56 == 'object' && !Array.isArray(data56)) {
+                    if (Object.keys(data56).length > 32) {
+                      const err147 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -39458,17 +39492,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err145];
+                        vErrors = [err147];
                       } else {
-                        vErrors.push(err145);
+                        vErrors.push(err147);
                       }
                       errors++;
                     }
-                    for (const key10 in data55) {
-                      const data56 = data55[key10];
-                      if (typeof data56 === 'string') {
-                        if (data56.length > 63) {
-                          const err146 = {
+                    for (const key10 in data56) {
+                      const data57 = data56[key10];
+                      if (typeof data57 === 'string') {
+                        if (data57.length > 63) {
+                          const err148 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -39480,14 +39514,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err146];
+                            vErrors = [err148];
                           } else {
-                            vErrors.push(err146);
+                            vErrors.push(err148);
                           }
                           errors++;
                         }
                       } else {
-                        const err147 = {
+                        const err149 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -39499,15 +39533,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err147];
+                          vErrors = [err149];
                         } else {
-                          vErrors.push(err147);
+                          vErrors.push(err149);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err148 = {
+                    const err150 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -39516,18 +39550,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err148];
+                      vErrors = [err150];
                     } else {
-                      vErrors.push(err148);
+                      vErrors.push(err150);
                     }
                     errors++;
                   }
                 }
-                if (data54.matchExpressions !== undefined) {
-                  const data57 = data54.matchExpressions;
-                  if (Array.isArray(data57)) {
-                    if (data57.length > 16) {
-                      const err149 = {
+                if (data55.matchExpressions !== undefined) {
+                  const data58 = data55.matchExpressions;
+                  if (Array.isArray(data58)) {
+                    if (data58.length > 16) {
+                      const err151 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -39536,18 +39570,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err149];
+                        vErrors = [err151];
                       } else {
-                        vErrors.push(err149);
+                        vErrors.push(err151);
                       }
                       errors++;
                     }
-                    const len8 = data57.length;
+                    const len8 = data58.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data58 = data57[i9];
-                      if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
-                        if (data58.key === undefined) {
-                          const err150 = {
+                      const data59 = data58[i9];
+                      if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
+                        if (data59.key === undefined) {
+                          const err152 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39556,14 +39590,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err150];
+                            vErrors = [err152];
                           } else {
-                            vErrors.push(err150);
+                            vErrors.push(err152);
                           }
                           errors++;
                         }
-                        if (data58.operator === undefined) {
-                          const err151 = {
+                        if (data59.operator === undefined) {
+                          const err153 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39572,59 +39606,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err151];
+                            vErrors = [err153];
                           } else {
-                            vErrors.push(err151);
+                            vErrors.push(err153);
                           }
                           errors++;
                         }
-                        for (const key11 in data58) {
+                        for (const key11 in data59) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err152 = {
+                            const err154 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err152];
-                            } else {
-                              vErrors.push(err152);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data58.key !== undefined) {
-                          const data59 = data58.key;
-                          if (typeof data59 === 'string') {
-                            if (data59.length > 317) {
-                              const err153 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err153];
-                              } else {
-                                vErrors.push(err153);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err154 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err154];
@@ -39634,10 +39630,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data58.operator !== undefined) {
-                          const data60 = data58.operator;
-                          if (typeof data60 !== 'string') {
-                            const err155 = {
+                        if (data59.key !== undefined) {
+                          const data60 = data59.key;
+                          if (typeof data60 === 'string') {
+                            if (data60.length > 317) {
+                              const err155 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err155];
+                              } else {
+                                vErrors.push(err155);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err156 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err156];
+                            } else {
+                              vErrors.push(err156);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data59.operator !== undefined) {
+                          const data61 = data59.operator;
+                          if (typeof data61 !== 'string') {
+                            const err157 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39647,16 +39681,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err155];
+                              vErrors = [err157];
                             } else {
-                              vErrors.push(err155);
+                              vErrors.push(err157);
                             }
                             errors++;
                           }
                           if (
-                            !(data60 === 'In' || data60 === 'NotIn' || data60 === 'Exists' || data60 === 'DoesNotExist')
+                            !(data61 === 'In' || data61 === 'NotIn' || data61 === 'Exists' || data61 === 'DoesNotExist')
                           ) {
-                            const err156 = {
+                            const err158 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39670,18 +39704,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err156];
+                              vErrors = [err158];
                             } else {
-                              vErrors.push(err156);
+                              vErrors.push(err158);
                             }
                             errors++;
                           }
                         }
-                        if (data58.values !== undefined) {
-                          const data61 = data58.values;
-                          if (Array.isArray(data61)) {
-                            if (data61.length > 32) {
-                              const err157 = {
+                        if (data59.values !== undefined) {
+                          const data62 = data59.values;
+                          if (Array.isArray(data62)) {
+                            if (data62.length > 32) {
+                              const err159 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -39691,18 +39725,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err157];
+                                vErrors = [err159];
                               } else {
-                                vErrors.push(err157);
+                                vErrors.push(err159);
                               }
                               errors++;
                             }
-                            const len9 = data61.length;
+                            const len9 = data62.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data62 = data61[i10];
-                              if (typeof data62 === 'string') {
-                                if (data62.length > 63) {
-                                  const err158 = {
+                              const data63 = data62[i10];
+                              if (typeof data63 === 'string') {
+                                if (data63.length > 63) {
+                                  const err160 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39716,14 +39750,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err158];
+                                    vErrors = [err160];
                                   } else {
-                                    vErrors.push(err158);
+                                    vErrors.push(err160);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err159 = {
+                                const err161 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39737,15 +39771,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err159];
+                                  vErrors = [err161];
                                 } else {
-                                  vErrors.push(err159);
+                                  vErrors.push(err161);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err160 = {
+                            const err162 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -39755,15 +39789,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err160];
+                              vErrors = [err162];
                             } else {
-                              vErrors.push(err160);
+                              vErrors.push(err162);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err161 = {
+                        const err163 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -39772,15 +39806,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err161];
+                          vErrors = [err163];
                         } else {
-                          vErrors.push(err161);
+                          vErrors.push(err163);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err162 = {
+                    const err164 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -39789,15 +39823,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err162];
+                      vErrors = [err164];
                     } else {
-                      vErrors.push(err162);
+                      vErrors.push(err164);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err163 = {
+                const err165 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -39805,53 +39839,23 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err163];
+                  vErrors = [err165];
                 } else {
-                  vErrors.push(err163);
+                  vErrors.push(err165);
                 }
                 errors++;
               }
             }
-            if (data50.nodeMirror !== undefined) {
-              const data63 = data50.nodeMirror;
-              if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
-                if (data63.nodeSelector === undefined) {
-                  const err164 = {
+            if (data51.nodeMirror !== undefined) {
+              const data64 = data51.nodeMirror;
+              if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
+                if (data64.nodeSelector === undefined) {
+                  const err166 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
                     params: { missingProperty: 'nodeSelector' },
                     message: "must have required property '" + 'nodeSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err164];
-                  } else {
-                    vErrors.push(err164);
-                  }
-                  errors++;
-                }
-                if (data63.interface === undefined) {
-                  const err165 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'interface' },
-                    message: "must have required property '" + 'interface' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err165];
-                  } else {
-                    vErrors.push(err165);
-                  }
-                  errors++;
-                }
-                if (data63.direction === undefined) {
-                  const err166 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'direction' },
-                    message: "must have required property '" + 'direction' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err166];
@@ -39860,9 +39864,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key12 in data63) {
+                if (data64.interface === undefined) {
+                  const err167 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'interface' },
+                    message: "must have required property '" + 'interface' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err167];
+                  } else {
+                    vErrors.push(err167);
+                  }
+                  errors++;
+                }
+                if (data64.direction === undefined) {
+                  const err168 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'direction' },
+                    message: "must have required property '" + 'direction' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err168];
+                  } else {
+                    vErrors.push(err168);
+                  }
+                  errors++;
+                }
+                for (const key12 in data64) {
                   if (!(key12 === 'nodeSelector' || key12 === 'interface' || key12 === 'direction')) {
-                    const err167 = {
+                    const err169 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror',
                       schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
                       keyword: 'additionalProperties',
@@ -39870,19 +39904,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err167];
+                      vErrors = [err169];
                     } else {
-                      vErrors.push(err167);
+                      vErrors.push(err169);
                     }
                     errors++;
                   }
                 }
-                if (data63.nodeSelector !== undefined) {
-                  const data64 = data63.nodeSelector;
-                  if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
-                    for (const key13 in data64) {
+                if (data64.nodeSelector !== undefined) {
+                  const data65 = data64.nodeSelector;
+                  if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
+                    for (const key13 in data65) {
                       if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
-                        const err168 = {
+                        const err170 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
@@ -39891,18 +39925,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err168];
+                          vErrors = [err170];
                         } else {
-                          vErrors.push(err168);
+                          vErrors.push(err170);
                         }
                         errors++;
                       }
                     }
-                    if (data64.matchLabels !== undefined) {
-                      const data65 = data64.matchLabels;
-                      if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
-                        if (Object.keys(data65).length > 32) {
-                          const err169 = {
+                    if (data65.matchLabels !== undefined) {
+                      const data66 = data65.matchLabels;
+                      if (data66 && typeof data66 == 'object' && !Array.isArray(data66)) {
+                        if (Object.keys(data66).length > 32) {
+                          const err171 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -39911,17 +39945,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err169];
+                            vErrors = [err171];
                           } else {
-                            vErrors.push(err169);
+                            vErrors.push(err171);
                           }
                           errors++;
                         }
-                        for (const key14 in data65) {
-                          const data66 = data65[key14];
-                          if (typeof data66 === 'string') {
-                            if (data66.length > 63) {
-                              const err170 = {
+                        for (const key14 in data66) {
+                          const data67 = data66[key14];
+                          if (typeof data67 === 'string') {
+                            if (data67.length > 63) {
+                              const err172 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -39933,14 +39967,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err170];
+                                vErrors = [err172];
                               } else {
-                                vErrors.push(err170);
+                                vErrors.push(err172);
                               }
                               errors++;
                             }
                           } else {
-                            const err171 = {
+                            const err173 = {
                               instancePath:
                                 instancePath +
                                 '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -39952,15 +39986,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err171];
+                              vErrors = [err173];
                             } else {
-                              vErrors.push(err171);
+                              vErrors.push(err173);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err172 = {
+                        const err174 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
@@ -39969,18 +40003,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err172];
+                          vErrors = [err174];
                         } else {
-                          vErrors.push(err172);
+                          vErrors.push(err174);
                         }
                         errors++;
                       }
                     }
-                    if (data64.matchExpressions !== undefined) {
-                      const data67 = data64.matchExpressions;
-                      if (Array.isArray(data67)) {
-                        if (data67.length > 16) {
-                          const err173 = {
+                    if (data65.matchExpressions !== undefined) {
+                      const data68 = data65.matchExpressions;
+                      if (Array.isArray(data68)) {
+                        if (data68.length > 16) {
+                          const err175 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -39989,18 +40023,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err173];
+                            vErrors = [err175];
                           } else {
-                            vErrors.push(err173);
+                            vErrors.push(err175);
                           }
                           errors++;
                         }
-                        const len10 = data67.length;
+                        const len10 = data68.length;
                         for (let i11 = 0; i11 < len10; i11++) {
-                          const data68 = data67[i11];
-                          if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
-                            if (data68.key === undefined) {
-                              const err174 = {
+                          const data69 = data68[i11];
+                          if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
+                            if (data69.key === undefined) {
+                              const err176 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40010,14 +40044,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err174];
+                                vErrors = [err176];
                               } else {
-                                vErrors.push(err174);
+                                vErrors.push(err176);
                               }
                               errors++;
                             }
-                            if (data68.operator === undefined) {
-                              const err175 = {
+                            if (data69.operator === undefined) {
+                              const err177 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40027,15 +40061,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err175];
+                                vErrors = [err177];
                               } else {
-                                vErrors.push(err175);
+                                vErrors.push(err177);
                               }
                               errors++;
                             }
-                            for (const key15 in data68) {
+                            for (const key15 in data69) {
                               if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
-                                const err176 = {
+                                const err178 = {
                                   instancePath:
                                     instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                   schemaPath:
@@ -40045,18 +40079,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err176];
+                                  vErrors = [err178];
                                 } else {
-                                  vErrors.push(err176);
+                                  vErrors.push(err178);
                                 }
                                 errors++;
                               }
                             }
-                            if (data68.key !== undefined) {
-                              const data69 = data68.key;
-                              if (typeof data69 === 'string') {
-                                if (data69.length > 317) {
-                                  const err177 = {
+                            if (data69.key !== undefined) {
+                              const data70 = data69.key;
+                              if (typeof data70 === 'string') {
+                                if (data70.length > 317) {
+                                  const err179 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40069,14 +40103,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err177];
+                                    vErrors = [err179];
                                   } else {
-                                    vErrors.push(err177);
+                                    vErrors.push(err179);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err178 = {
+                                const err180 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40089,17 +40123,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err178];
+                                  vErrors = [err180];
                                 } else {
-                                  vErrors.push(err178);
+                                  vErrors.push(err180);
                                 }
                                 errors++;
                               }
                             }
-                            if (data68.operator !== undefined) {
-                              const data70 = data68.operator;
-                              if (typeof data70 !== 'string') {
-                                const err179 = {
+                            if (data69.operator !== undefined) {
+                              const data71 = data69.operator;
+                              if (typeof data71 !== 'string') {
+                                const err181 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40112,21 +40146,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err179];
+                                  vErrors = [err181];
                                 } else {
-                                  vErrors.push(err179);
+                                  vErrors.push(err181);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data70 === 'In' ||
-                                  data70 === 'NotIn' ||
-                                  data70 === 'Exists' ||
-                                  data70 === 'DoesNotExist'
+                                  data71 === 'In' ||
+                                  data71 === 'NotIn' ||
+                                  data71 === 'Exists' ||
+                                  data71 === 'DoesNotExist'
                                 )
                               ) {
-                                const err180 = {
+                                const err182 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40143,18 +40177,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err180];
+                                  vErrors = [err182];
                                 } else {
-                                  vErrors.push(err180);
+                                  vErrors.push(err182);
                                 }
                                 errors++;
                               }
                             }
-                            if (data68.values !== undefined) {
-                              const data71 = data68.values;
-                              if (Array.isArray(data71)) {
-                                if (data71.length > 32) {
-                                  const err181 = {
+                            if (data69.values !== undefined) {
+                              const data72 = data69.values;
+                              if (Array.isArray(data72)) {
+                                if (data72.length > 32) {
+                                  const err183 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40167,18 +40201,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err181];
+                                    vErrors = [err183];
                                   } else {
-                                    vErrors.push(err181);
+                                    vErrors.push(err183);
                                   }
                                   errors++;
                                 }
-                                const len11 = data71.length;
+                                const len11 = data72.length;
                                 for (let i12 = 0; i12 < len11; i12++) {
-                                  const data72 = data71[i12];
-                                  if (typeof data72 === 'string') {
-                                    if (data72.length > 63) {
-                                      const err182 = {
+                                  const data73 = data72[i12];
+                                  if (typeof data73 === 'string') {
+                                    if (data73.length > 63) {
+                                      const err184 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40192,14 +40226,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err182];
+                                        vErrors = [err184];
                                       } else {
-                                        vErrors.push(err182);
+                                        vErrors.push(err184);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err183 = {
+                                    const err185 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40213,15 +40247,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err183];
+                                      vErrors = [err185];
                                     } else {
-                                      vErrors.push(err183);
+                                      vErrors.push(err185);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err184 = {
+                                const err186 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40234,15 +40268,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err184];
+                                  vErrors = [err186];
                                 } else {
-                                  vErrors.push(err184);
+                                  vErrors.push(err186);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err185 = {
+                            const err187 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                               schemaPath:
@@ -40252,15 +40286,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err185];
+                              vErrors = [err187];
                             } else {
-                              vErrors.push(err185);
+                              vErrors.push(err187);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err186 = {
+                        const err188 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
@@ -40269,57 +40303,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err186];
+                          vErrors = [err188];
                         } else {
-                          vErrors.push(err186);
+                          vErrors.push(err188);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err187 = {
+                    const err189 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err187];
-                    } else {
-                      vErrors.push(err187);
-                    }
-                    errors++;
-                  }
-                }
-                if (data63.interface !== undefined) {
-                  const data73 = data63.interface;
-                  if (typeof data73 === 'string') {
-                    if (data73.length > 32) {
-                      const err188 = {
-                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                        schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 32 },
-                        message: 'must NOT have more than 32 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err188];
-                      } else {
-                        vErrors.push(err188);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err189 = {
-                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err189];
@@ -40329,10 +40327,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data63.direction !== undefined) {
-                  const data74 = data63.direction;
-                  if (typeof data74 !== 'string') {
-                    const err190 = {
+                if (data64.interface !== undefined) {
+                  const data74 = data64.interface;
+                  if (typeof data74 === 'string') {
+                    if (data74.length > 32) {
+                      const err190 = {
+                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err190];
+                      } else {
+                        vErrors.push(err190);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err191 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err191];
+                    } else {
+                      vErrors.push(err191);
+                    }
+                    errors++;
+                  }
+                }
+                if (data64.direction !== undefined) {
+                  const data75 = data64.direction;
+                  if (typeof data75 !== 'string') {
+                    const err192 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
@@ -40341,14 +40375,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err190];
+                      vErrors = [err192];
                     } else {
-                      vErrors.push(err190);
+                      vErrors.push(err192);
                     }
                     errors++;
                   }
-                  if (!(data74 === 'Ingress' || data74 === 'Egress' || data74 === 'Both')) {
-                    const err191 = {
+                  if (!(data75 === 'Ingress' || data75 === 'Egress' || data75 === 'Both')) {
+                    const err193 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
@@ -40360,15 +40394,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err191];
+                      vErrors = [err193];
                     } else {
-                      vErrors.push(err191);
+                      vErrors.push(err193);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err192 = {
+                const err194 = {
                   instancePath: instancePath + '/spec/mirroring/nodeMirror',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
                   keyword: 'type',
@@ -40376,17 +40410,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err192];
+                  vErrors = [err194];
                 } else {
-                  vErrors.push(err192);
+                  vErrors.push(err194);
                 }
                 errors++;
               }
             }
-            if (data50.sessionsPerNamespace !== undefined) {
-              const data75 = data50.sessionsPerNamespace;
-              if (!(typeof data75 == 'number' && !(data75 % 1) && !isNaN(data75) && isFinite(data75))) {
-                const err193 = {
+            if (data51.sessionsPerNamespace !== undefined) {
+              const data76 = data51.sessionsPerNamespace;
+              if (!(typeof data76 == 'number' && !(data76 % 1) && !isNaN(data76) && isFinite(data76))) {
+                const err195 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -40394,15 +40428,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err193];
+                  vErrors = [err195];
                 } else {
-                  vErrors.push(err193);
+                  vErrors.push(err195);
                 }
                 errors++;
               }
-              if (typeof data75 == 'number' && isFinite(data75)) {
-                if (data75 > 1000 || isNaN(data75)) {
-                  const err194 = {
+              if (typeof data76 == 'number' && isFinite(data76)) {
+                if (data76 > 1000 || isNaN(data76)) {
+                  const err196 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -40410,14 +40444,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err194];
+                    vErrors = [err196];
                   } else {
-                    vErrors.push(err194);
+                    vErrors.push(err196);
                   }
                   errors++;
                 }
-                if (data75 < 0 || isNaN(data75)) {
-                  const err195 = {
+                if (data76 < 0 || isNaN(data76)) {
+                  const err197 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -40425,16 +40459,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err195];
+                    vErrors = [err197];
                   } else {
-                    vErrors.push(err195);
+                    vErrors.push(err197);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err196 = {
+            const err198 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -40442,19 +40476,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err196];
+              vErrors = [err198];
             } else {
-              vErrors.push(err196);
+              vErrors.push(err198);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data76 = data3.database;
-          if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
-            for (const key16 in data76) {
+          const data77 = data3.database;
+          if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
+            for (const key16 in data77) {
               if (!(key16 === 'northbound' || key16 === 'southbound' || key16 === 'tlsSecret')) {
-                const err197 = {
+                const err199 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -40462,18 +40496,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err197];
+                  vErrors = [err199];
                 } else {
-                  vErrors.push(err197);
+                  vErrors.push(err199);
                 }
                 errors++;
               }
             }
-            if (data76.northbound !== undefined) {
-              const data77 = data76.northbound;
-              if (Array.isArray(data77)) {
-                if (data77.length > 5) {
-                  const err198 = {
+            if (data77.northbound !== undefined) {
+              const data78 = data77.northbound;
+              if (Array.isArray(data78)) {
+                if (data78.length > 5) {
+                  const err200 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -40481,14 +40515,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err198];
+                    vErrors = [err200];
                   } else {
-                    vErrors.push(err198);
+                    vErrors.push(err200);
                   }
                   errors++;
                 }
-                if (data77.length < 1) {
-                  const err199 = {
+                if (data78.length < 1) {
+                  const err201 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -40496,18 +40530,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err199];
+                    vErrors = [err201];
                   } else {
-                    vErrors.push(err199);
+                    vErrors.push(err201);
                   }
                   errors++;
                 }
-                const len12 = data77.length;
+                const len12 = data78.length;
                 for (let i13 = 0; i13 < len12; i13++) {
-                  const data78 = data77[i13];
-                  if (typeof data78 === 'string') {
-                    if (data78.length > 253) {
-                      const err200 = {
+                  const data79 = data78[i13];
+                  if (typeof data79 === 'string') {
+                    if (data79.length > 253) {
+                      const err202 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i13,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -40515,14 +40549,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err200];
+                        vErrors = [err202];
                       } else {
-                        vErrors.push(err200);
+                        vErrors.push(err202);
                       }
                       errors++;
                     }
                   } else {
-                    const err201 = {
+                    const err203 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i13,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -40530,15 +40564,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err201];
+                      vErrors = [err203];
                     } else {
-                      vErrors.push(err201);
+                      vErrors.push(err203);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err202 = {
+                const err204 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -40546,18 +40580,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err202];
+                  vErrors = [err204];
                 } else {
-                  vErrors.push(err202);
+                  vErrors.push(err204);
                 }
                 errors++;
               }
             }
-            if (data76.southbound !== undefined) {
-              const data79 = data76.southbound;
-              if (Array.isArray(data79)) {
-                if (data79.length > 5) {
-                  const err203 = {
+            if (data77.southbound !== undefined) {
+              const data80 = data77.southbound;
+              if (Array.isArray(data80)) {
+                if (data80.length > 5) {
+                  const err205 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -40565,14 +40599,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err203];
+                    vErrors = [err205];
                   } else {
-                    vErrors.push(err203);
+                    vErrors.push(err205);
                   }
                   errors++;
                 }
-                if (data79.length < 1) {
-                  const err204 = {
+                if (data80.length < 1) {
+                  const err206 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -40580,18 +40614,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err204];
+                    vErrors = [err206];
                   } else {
-                    vErrors.push(err204);
+                    vErrors.push(err206);
                   }
                   errors++;
                 }
-                const len13 = data79.length;
+                const len13 = data80.length;
                 for (let i14 = 0; i14 < len13; i14++) {
-                  const data80 = data79[i14];
-                  if (typeof data80 === 'string') {
-                    if (data80.length > 253) {
-                      const err205 = {
+                  const data81 = data80[i14];
+                  if (typeof data81 === 'string') {
+                    if (data81.length > 253) {
+                      const err207 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i14,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -40599,14 +40633,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err205];
+                        vErrors = [err207];
                       } else {
-                        vErrors.push(err205);
+                        vErrors.push(err207);
                       }
                       errors++;
                     }
                   } else {
-                    const err206 = {
+                    const err208 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i14,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -40614,54 +40648,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err206];
+                      vErrors = [err208];
                     } else {
-                      vErrors.push(err206);
+                      vErrors.push(err208);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err207 = {
+                const err209 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err207];
-                } else {
-                  vErrors.push(err207);
-                }
-                errors++;
-              }
-            }
-            if (data76.tlsSecret !== undefined) {
-              const data81 = data76.tlsSecret;
-              if (typeof data81 === 'string') {
-                if (data81.length > 253) {
-                  const err208 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err208];
-                  } else {
-                    vErrors.push(err208);
-                  }
-                  errors++;
-                }
-              } else {
-                const err209 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err209];
@@ -40671,8 +40671,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data77.tlsSecret !== undefined) {
+              const data82 = data77.tlsSecret;
+              if (typeof data82 === 'string') {
+                if (data82.length > 253) {
+                  const err210 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err210];
+                  } else {
+                    vErrors.push(err210);
+                  }
+                  errors++;
+                }
+              } else {
+                const err211 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err211];
+                } else {
+                  vErrors.push(err211);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err210 = {
+            const err212 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -40680,15 +40714,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err210];
+              vErrors = [err212];
             } else {
-              vErrors.push(err210);
+              vErrors.push(err212);
             }
             errors++;
           }
         }
       } else {
-        const err211 = {
+        const err213 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -40696,17 +40730,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err211];
+          vErrors = [err213];
         } else {
-          vErrors.push(err211);
+          vErrors.push(err213);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data82 = data.status;
-      if (!(data82 && typeof data82 == 'object' && !Array.isArray(data82))) {
-        const err212 = {
+      const data83 = data.status;
+      if (!(data83 && typeof data83 == 'object' && !Array.isArray(data83))) {
+        const err214 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -40714,15 +40748,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err212];
+          vErrors = [err214];
         } else {
-          vErrors.push(err212);
+          vErrors.push(err214);
         }
         errors++;
       }
     }
   } else {
-    const err213 = {
+    const err215 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -40730,9 +40764,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err213];
+      vErrors = [err215];
     } else {
-      vErrors.push(err213);
+      vErrors.push(err215);
     }
     errors++;
   }

@@ -426,6 +426,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       misplacedPods: 'Evict',
       quarantineSeconds: 30,
       narrowWatches: 'Enabled',
+      routedShortcut: 'Disabled',
       policyEnforcement: 'Strict',
       policyRanges: 'Exact',
       flowHistoryMinutes: 15,

@@ -43,6 +43,7 @@ export const formats: readonly Format[] = [
       'Logical_Router_Policy.priority': 'places for Egresses and floating addresses were added below these',
       'Logical_Router_Port.options': 'a Gateway tells senders of packets that are too large for its Vpc',
       'Logical_Switch.external_ids': 'a switch is in the group of those of its Vpc',
+      'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids':
         'a pod is in no group of its node, and one with limits is in that of its slot',
       'Port_Group deleted': 'the groups of the pods of each node, and that of ports whose pod is gone',
@@ -58,6 +59,7 @@ export const formats: readonly Format[] = [
       'Load_Balancer.selection_fields': 'a Gateway chooses the same endpoint on every node',
       'Load_Balancer.vips': 'a Service whose endpoints differ between nodes no longer keeps them in template variables',
       'Logical_Switch.external_ids': 'an Egress, and no longer the Subnet, records that a switch is in its group',
+      'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'a pod with limits is in the group of its slot',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
       'Port_Group.external_ids': 'an Egress records the switches in its group',
@@ -69,6 +71,7 @@ export const formats: readonly Format[] = [
     moreObjects: [],
     changes: {
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
+      'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'pods leave the groups that are deleted',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
     },
@@ -77,7 +80,10 @@ export const formats: readonly Format[] = [
     number: 4,
     installation: 'e517ee40-4598-42e0-964f-62d9a5e73dc8',
     moreObjects: [],
-    changes: { 'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination' },
+    changes: {
+      'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
+      'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
+    },
   },
 ];
 

@@ -1239,6 +1239,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       policyRanges: { type: 'string', enum: ['Exact', 'Legacy'] },
       misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
       narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
+      routedShortcut: { type: 'string', enum: ['Enabled', 'Disabled'] },
       connectionsPerPod: { type: 'integer' },
       clusterServices: {
         type: 'array',

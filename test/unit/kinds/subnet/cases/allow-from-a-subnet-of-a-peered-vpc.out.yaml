@@ -3,6 +3,8 @@ rows:
     name: subnet/red
     load_balancer_group:
       - <Vpc/red Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/red Logical_Router_Port:
     in: <Vpc/red Logical_Router>
     name: subnet/red/router
@@ -114,6 +116,8 @@ rows:
     name: subnet/green
     load_balancer_group:
       - <Vpc/green Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/green Logical_Router_Port:
     in: <Vpc/green Logical_Router>
     name: subnet/green/router

@@ -3,6 +3,8 @@ rows:
     name: subnet/before-the-node
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/before-the-node Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/before-the-node/router

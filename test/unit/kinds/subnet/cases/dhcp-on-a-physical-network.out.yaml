@@ -99,6 +99,8 @@ rows:
     name: subnet/overlay
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/overlay Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/overlay/router

@@ -15,6 +15,8 @@ rows:
     name: subnet/out
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/out Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/out/router
@@ -91,6 +93,8 @@ rows:
     name: subnet/plain
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/plain Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/plain/router
@@ -143,6 +147,8 @@ rows:
     name: subnet/none
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/none Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/none/router

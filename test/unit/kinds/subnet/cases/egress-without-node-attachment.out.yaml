@@ -13,6 +13,8 @@ rows:
     name: subnet/distributed
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/distributed Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/distributed/router
@@ -44,6 +46,8 @@ rows:
     name: subnet/auto
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/auto Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/auto/router
@@ -73,6 +77,8 @@ rows:
     name: subnet/centralized
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/centralized Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/centralized/router

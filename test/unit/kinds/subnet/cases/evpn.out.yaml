@@ -9,6 +9,7 @@ rows:
       dynamic-routing-redistribute: fdb,ip
       dynamic-routing-vni: "100"
       dynamic-routing-vxlan-ifname: subnvx100
+      routed-shortcut: "true"
   Subnet/wide Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/wide/router
@@ -43,6 +44,8 @@ rows:
     name: subnet/second
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/second Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/second/router

@@ -3,6 +3,8 @@ rows:
     name: subnet/half
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/half Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/half/router
@@ -49,6 +51,8 @@ rows:
     name: subnet/inside
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/inside Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/inside/router

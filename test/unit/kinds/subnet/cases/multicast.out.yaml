@@ -10,6 +10,7 @@ rows:
       mcast_querier: "true"
       mcast_query_interval: "15"
       mcast_snoop: "true"
+      routed-shortcut: "true"
   Subnet/media Logical_Router_Port:
     in: <Vpc/media Logical_Router>
     name: subnet/media/router

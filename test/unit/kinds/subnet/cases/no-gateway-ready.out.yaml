@@ -13,6 +13,8 @@ rows:
     name: subnet/new
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/new Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/new/router
@@ -52,6 +54,8 @@ rows:
     name: subnet/from-nodes
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/from-nodes Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/from-nodes/router
@@ -86,6 +90,8 @@ rows:
     name: subnet/from-another-gateway
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/from-another-gateway Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/from-another-gateway/router
@@ -142,6 +148,8 @@ rows:
     name: subnet/from-a-gateway-that-fails-too
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/from-a-gateway-that-fails-too Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/from-a-gateway-that-fails-too/router
@@ -181,6 +189,8 @@ rows:
     name: subnet/failed
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/failed Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/failed/router

@@ -3,6 +3,8 @@ rows:
     name: subnet/s1
     load_balancer_group:
       - <Vpc/one Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/s1 Logical_Router_Port:
     in: <Vpc/one Logical_Router>
     name: subnet/s1/router

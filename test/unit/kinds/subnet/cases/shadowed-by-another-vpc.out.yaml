@@ -3,6 +3,8 @@ rows:
     name: subnet/first
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/first Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/first/router
@@ -22,6 +24,8 @@ rows:
     name: subnet/second
     load_balancer_group:
       - <Vpc/b Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/second Logical_Router_Port:
     in: <Vpc/b Logical_Router>
     name: subnet/second/router
@@ -41,6 +45,8 @@ rows:
     name: subnet/rest
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/rest Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/rest/router

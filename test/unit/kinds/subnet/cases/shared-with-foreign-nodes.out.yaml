@@ -3,6 +3,8 @@ rows:
     name: subnet/default
     load_balancer_group:
       - <Vpc/default Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/default Logical_Router_Port:
     in: <Vpc/default Logical_Router>
     name: subnet/default/router

@@ -3,6 +3,8 @@ rows:
     name: subnet/web
     load_balancer_group:
       - <Vpc/a Load_Balancer_Group>
+    other_config:
+      routed-shortcut: "true"
   Subnet/web Logical_Router_Port:
     in: <Vpc/a Logical_Router>
     name: subnet/web/router
