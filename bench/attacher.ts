@@ -50,18 +50,18 @@ export class Attacher {
   }
 
   /** Creates a pod, already bound to the node, and attaches it. */
-  async attach(): Promise<AttachedPod> {
+  async attach(namespace = 'default'): Promise<AttachedPod> {
     const name = `bench-${this.#node}-${this.#pods++}`;
     const netns = await makeNetns(this.#bed, name);
     const containers = [{ name: 'main', image: 'none' }];
     const asked = performance.now();
-    const pod = await this.#bed.kube.api.call('POST', '/api/v1/namespaces/default/pods', {
+    const pod = await this.#bed.kube.api.call('POST', `/api/v1/namespaces/${namespace}/pods`, {
       apiVersion: 'v1',
       kind: 'Pod',
       metadata: { name },
       spec: { nodeName: this.#node, containers, terminationGracePeriodSeconds: 0 },
     });
-    const args = { K8S_POD_NAMESPACE: 'default', K8S_POD_NAME: name, K8S_POD_UID: pod.metadata.uid ?? '' };
+    const args = { K8S_POD_NAMESPACE: namespace, K8S_POD_NAME: name, K8S_POD_UID: pod.metadata.uid ?? '' };
     const containerId = randomBytes(32).toString('hex');
     const attachment = { containerId, netns: `/run/netns/${netns}`, ifName: 'eth0', args };
     const created = performance.now();
@@ -73,7 +73,7 @@ export class Attacher {
 
   /** Deletes the pod and detaches it. */
   async detach({ attachment, netns }: AttachedPod): Promise<void> {
-    const path = `/api/v1/namespaces/default/pods/${attachment.args.K8S_POD_NAME}`;
+    const path = `/api/v1/namespaces/${attachment.args.K8S_POD_NAMESPACE}/pods/${attachment.args.K8S_POD_NAME}`;
     await this.#bed.kube.api.call('DELETE', path, { gracePeriodSeconds: 0 });
     await callCni(this.#environment, this.#network, 'DEL', attachment);
     await run('ip', ['netns', 'delete', netns]);

@@ -19,7 +19,8 @@ export async function allocatorOf(
 /** Restarts the daemons of a node with the settings of the image. */
 export async function useBundledDaemons(node: BedNode): Promise<void> {
   await node.vsctl('set', 'Open_vSwitch', '.', `${flowCacheKey}=false`);
-  for (const daemon of ['ovn-controller', 'ovs-vswitchd'] as const) node.daemonEnv[daemon] = await allocatorOf(daemon);
+  for (const daemon of ['ovn-controller', 'ovs-vswitchd'] as const)
+    node.daemonEnv[daemon] = { ...node.daemonEnv[daemon], ...(await allocatorOf(daemon)) };
   await node.restartSwitch();
   await node.restart('ovn-controller');
 }

@@ -9,7 +9,7 @@ import type { Bed } from '../test/support/bed/bed.ts';
 import type { Program } from '../test/support/bed/program.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
 import { eachOf, statusesWritten } from './cluster.ts';
-import { copyPods } from './copies.ts';
+import { type Copy, copyPods } from './copies.ts';
 import { upTo } from './economy-world.ts';
 
 export const otherNodes = 100;
@@ -19,6 +19,21 @@ export const subnetsFor = (pods: number): number => Math.ceil((pods * 3) / 100);
 
 const networkOf = (subnet: number): string => `10.${100 + (subnet >> 8)}.${subnet & 255}`;
 const nodeOf = (pod: number): string => `other${pod % otherNodes}`;
+
+/** How the pods of the other nodes are arranged. The Subnets and their namespaces are named s0, s1 and so on. */
+export interface Layout {
+  readonly vpcOf: (subnet: number) => string;
+  /** All pods are in s0, instead of 33 in each Subnet. */
+  readonly hasOneSubnet?: boolean;
+  /** Every 33 pods have a Service, with three of them as its endpoints. */
+  readonly hasServices?: boolean;
+}
+
+function copyOf(index: number, { hasOneSubnet }: Layout): Copy {
+  const subnet = hasOneSubnet ? 0 : subnetsFor(index + 1) - 1;
+  const address = `${networkOf(hasOneSubnet ? Math.floor(index / 100) : subnet)}.${10 + (index % 100)}`;
+  return { namespace: `s${subnet}`, name: `p${index}`, node: nodeOf(index), address };
+}
 
 export class Crowd {
   readonly #bed: Bed;
@@ -92,24 +107,15 @@ export class Crowd {
   }
 
   /** Adds pods in further Subnets until the other nodes have so many. */
-  async grow(pods: number, vpcOf: (subnet: number) => string): Promise<void> {
-    const copies = upTo(pods - this.#pods, (offset) => {
-      const index = this.#pods + offset;
-      const subnet = subnetsFor(index + 1) - 1;
-      return {
-        namespace: `s${subnet}`,
-        name: `p${index}`,
-        node: nodeOf(index),
-        address: `${networkOf(subnet)}.${10 + (index % 100)}`,
-      };
-    });
+  async grow(pods: number, layout: Layout): Promise<void> {
+    const copies = upTo(pods - this.#pods, (offset) => copyOf(this.#pods + offset, layout));
     this.#pods = pods;
     await this.controller.stop();
     await eachOf(
-      upTo(subnetsFor(pods), (index) => index),
+      upTo(layout.hasOneSubnet ? 1 : subnetsFor(pods), (index) => index),
       8,
       async (subnet) => {
-        const [name, vpc] = [`s${subnet}`, vpcOf(subnet)];
+        const [name, vpc] = [`s${subnet}`, layout.vpcOf(subnet)];
         const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': name } };
         await this.#bed.kube.api.ensure('/api/v1/namespaces', {
           apiVersion: 'v1',
@@ -117,9 +123,19 @@ export class Crowd {
           metadata: { name },
         });
         if (vpc !== 'default') await this.#ensure('Vpc', vpc, {});
-        await this.#ensure('Subnet', name, { vpc, cidrs: [`${networkOf(subnet)}.0/24`], namespaceSelector });
+        await this.#ensure('Subnet', name, {
+          vpc,
+          cidrs: [`${networkOf(subnet)}.0/${layout.hasOneSubnet ? 16 : 24}`],
+          namespaceSelector,
+        });
       },
     );
+    if (layout.hasServices)
+      await eachOf(
+        upTo(subnetsFor(pods), (index) => Math.ceil((index * 100) / 3)),
+        8,
+        (first) => this.#ensureService(upTo(3, (offset) => copyOf(first + offset, layout))),
+      );
     await copyPods(this.#bed.kube.server, nodeOf(0), copies);
     const ports = this.#ports + copies.length;
     // To save time, ovn-northd sees all rows at once, and the controller hardly sees their ports while they are down.
@@ -196,6 +212,23 @@ export class Crowd {
     this.#controller = await this.#bed.startController({
       args: ['--log-level=info', '--lease-duration=60', '--renew-deadline=50'],
     });
+  }
+
+  async #ensureService(pods: readonly Copy[]): Promise<void> {
+    const { api } = this.#bed.kube;
+    const { namespace, name } = pods[0]!;
+    const ports = [{ port: 80 }];
+    const service = { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { ports } };
+    await api.ensure(`/api/v1/namespaces/${namespace}/services`, service);
+    const slice = {
+      apiVersion: 'discovery.k8s.io/v1',
+      kind: 'EndpointSlice',
+      metadata: { name, labels: { 'kubernetes.io/service-name': name } },
+      addressType: 'IPv4',
+      ports,
+      endpoints: pods.map(({ address }) => ({ addresses: [address] })),
+    };
+    await api.ensure(`/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`, slice);
   }
 
   #createPod(namespace: string, name: string, nodeName: string): Promise<unknown> {

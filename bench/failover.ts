@@ -37,7 +37,7 @@ export async function failover(): Promise<readonly Finding[]> {
       { many: () => many.failOver(), two: () => two.failOver() },
       { rounds: sizes.FAILOVERS, warmUp: 0 },
     );
-    const what = `A new pod after the southbound leader is killed, ${sizes.CHASSIS} ovn-controllers`;
+    const what = `Time until a new pod has its flows after the southbound leader is killed, with ${sizes.CHASSIS} nodes`;
     return [
       {
         item: 'failover',

@@ -99,7 +99,7 @@ export async function firstPacket(): Promise<readonly Finding[]> {
     }
     const at = (q: number) =>
       paired(
-        'the quiet cluster',
+        'the same cluster without these changes',
         sides.map(([busy, quiet]) => [quantile(busy.map(whole), q), quantile(quiet.map(whole), q)]),
       );
     const [busy, quiet] = [sides.flatMap(([each]) => each), sides.flatMap(([, each]) => each)];
@@ -117,7 +117,7 @@ export async function firstPacket(): Promise<readonly Finding[]> {
         ...common,
         ...at(0.99),
         what: `${what}, p99`,
-        headline: `A new pod's first packet under churn, p99, OVN ${ovn}`,
+        headline: `Time until a new pod gets its first reply, while Services and policies keep changing (p99, OVN ${ovn})`,
         note: `Of fewer than 100 pods, p99 is the slowest. Of all rounds: ${slowest(busy)}. Quiet: ${slowest(quiet)}.`,
       },
     ];

@@ -14,7 +14,7 @@ const figures: Readonly<Record<keyof Sample, { readonly what: string; readonly u
 function figureOf(
   { name, rounds }: PathResult,
   field: keyof Sample,
-  ceiling = 'two plain namespaces at the same Open vSwitch',
+  ceiling = 'two network namespaces that the same Open vSwitch connects without OVN',
 ) {
   const pairs = rounds.map(([ours, plain]) => [ours[field], plain[field]] as const);
   const baseline = paired(ceiling, pairs);

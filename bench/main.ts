@@ -17,6 +17,7 @@
 //   economy       NODES=100 SUBNETS=300 ECONOMY_PORTS=10000 POLICIES=1000;  one change of each sort in ECONOMY_ROUNDS=5
 //   claims        CLAIMS=100 at once, in CLAIM_ROUNDS=3
 //   node-cost     OTHER_PODS=1000,10000 on 100 other nodes;  CHANGE_ROUNDS=20
+//   node-subnet   the last of OTHER_PODS;  CHANGE_ROUNDS=20
 //   node-tenants  the last of OTHER_PODS;  CHANGE_ROUNDS=20
 //   failover      CHASSIS=20 beside FAILOVER_PODS=2000;  FAILOVERS=3
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
@@ -41,7 +42,7 @@ import { flows } from './flows.ts';
 import { images } from './images.ts';
 import { kernelPath } from './kernel-path.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
-import { nodeCost, nodeTenants } from './node-cost.ts';
+import { nodeCost, nodeSubnet, nodeTenants } from './node-cost.ts';
 import { nodePorts } from './node-ports.ts';
 import { podStart } from './pod-start.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
@@ -60,6 +61,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   economy: { title: 'What a topology costs the databases', measure: economy },
   claims: { title: 'Self-service networks', measure: claims },
   'node-cost': { title: 'What a large Vpc costs a node', measure: nodeCost },
+  'node-subnet': { title: 'What a large Subnet costs a node', measure: nodeSubnet },
   'node-tenants': { title: "What other tenants' Vpcs cost a node", measure: nodeTenants },
   failover: { title: 'Failover of the southbound database', measure: failover },
   images: { title: 'Images', measure: images },
@@ -78,6 +80,7 @@ const mainItems: readonly ItemName[] = [
   'agents',
   'economy',
   'node-cost',
+  'node-subnet',
   'node-tenants',
   'failover',
   'images',

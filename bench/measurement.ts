@@ -9,6 +9,7 @@ export const itemNames = [
   'economy',
   'claims',
   'node-cost',
+  'node-subnet',
   'node-tenants',
   'failover',
   'images',

@@ -1,4 +1,4 @@
-// Items `node-cost` and `node-tenants`: the memory of a node in a large cluster, and its CPU time for changes that concern none of its pods.
+// Items `node-cost`, `node-subnet` and `node-tenants`: the memory of a node in a large cluster, and its CPU time for changes that concern none of its pods.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,13 +7,15 @@ import { Bed } from '../test/support/bed/bed.ts';
 import type { Program } from '../test/support/bed/program.ts';
 import { builtRelease } from '../test/support/bed/release.ts';
 import { allSeconds, residentMiB } from '../test/support/expect/cpu-time.ts';
+import { run } from '../tools/command.ts';
+import { unpatchedOvnRoot } from '../tools/ovn-root.ts';
 import { Attacher } from './attacher.ts';
 import { installedAgent, useBundledDaemons } from './bundled-node.ts';
 import { Churn } from './churn.ts';
 import { eachOf } from './cluster.ts';
-import { Crowd, otherNodes, subnetsFor } from './crowd.ts';
+import { Crowd, type Layout, otherNodes, subnetsFor } from './crowd.ts';
 import { upTo } from './economy-world.ts';
-import type { Finding } from './measurement.ts';
+import { type Finding, median } from './measurement.ts';
 import { rounded, size, sizeList, step } from './runner.ts';
 import { benchEtcd, ovsdbVersions } from './versions.ts';
 
@@ -38,7 +40,7 @@ const changeRounds = (): number => size('CHANGE_ROUNDS', 20);
 
 function compared(beside: string, ours: NodeCost, baseline: string, theirs: NodeCost) {
   return (['memory', 'CPU time'] as const).map((figure) => ({
-    what: `A node's ${figure} beside ${beside}`,
+    what: `The ${figure} of one node, while other nodes run ${beside}`,
     unit: figure === 'memory' ? 'MiB' : 'ms',
     value: sum(ours[figure]),
     ceiling: { what: baseline, value: sum(theirs[figure]) },
@@ -54,45 +56,75 @@ const sizesOf = (pods: number) => ({
   CHANGE_ROUNDS: changeRounds(),
 });
 
+/** The OVN of that version had no patch for ovn-controller, so Debian's build stands in for it. */
+const lastVersion = 'a node with the agent of version 0.3.0 and an unpatched ovn-controller';
+
 /** Both nodes are in one cluster at the same time, so the baseline has today's rows too. */
 export function nodeCost(): Promise<readonly Finding[]> {
   const counts = sizeList('OTHER_PODS', [1000, 10_000]);
   return inScene(2, async (scene) => {
     const findings: Finding[] = [];
     for (const pods of counts) {
-      await scene.grow(pods, () => 'default');
-      const [ours, theirs] = await scene.measure((round) => `s${round % subnetsFor(pods)}`);
+      const subnets = subnetsFor(pods);
+      await scene.grow(pods, { vpcOf: () => 'default', hasServices: true });
       const common = { item: 'node-cost', sizes: sizesOf(pods), versions: await ovsdbVersions() } as const;
-      const beside = `${pods.toLocaleString('en')} pods of its Vpc`;
-      for (const each of compared(beside, ours!, 'a node with the agent and the settings of version 0.2.0', theirs!))
-        findings.push({
-          ...common,
-          ...each,
-          ...(pods === counts.at(-1) && { headline: each.what, goal: { of: 'ratio', atMost: 0.5 } }),
-        });
+      const measure = async (beside: string, goals: readonly number[]): Promise<void> => {
+        const [ours, theirs] = await scene.measure((round) => `s${subnets - 1 - (round % subnets)}`);
+        for (const [index, each] of compared(beside, ours!, lastVersion, theirs!).entries())
+          findings.push({ ...common, ...each, ...headline(each.what, goals[index]) });
+      };
+      const isLargest = pods === counts.at(-1);
+      const beside = `${pods.toLocaleString('en')} pods in ${subnets} Subnets with ${subnets} Services`;
+      await measure(beside, isLargest ? [0.3, 0.4] : []);
       const central = scene.centralMemory();
-      findings.push({
-        ...common,
-        what: `memory of the central programs, ${pods} pods`,
-        unit: 'MiB',
-        value: sum(central),
-        note: told(central),
-      });
+      const memory = { what: `memory of the central programs, ${pods} pods`, unit: 'MiB', value: sum(central) };
+      findings.push({ ...common, ...memory, note: told(central) });
+      if (!isLargest) continue;
+      const ownSubnets = Math.ceil(subnets / 6);
+      const [ours, theirs] = await scene.firstPods(ownSubnets - 1);
+      const what = "Time until a Subnet's first pod on a node gets its first reply (median)";
+      const ceiling = { what: lastVersion, value: theirs! };
+      findings.push({ ...common, what, unit: 'ms', value: ours!, ceiling, ...headline(what, 1.25) });
+      await measure(`${beside}, and the node has pods in ${ownSubnets} Subnets`, [0.45]);
     }
     return findings;
   });
 }
+
+/** The same pods and Services in one Subnet. */
+export function nodeSubnet(): Promise<readonly Finding[]> {
+  const pods = sizeList('OTHER_PODS', [10_000]).at(-1)!;
+  return inScene(2, async (scene) => {
+    await scene.grow(pods, { vpcOf: () => 'default', hasServices: true, hasOneSubnet: true });
+    await scene.firstPods(1);
+    const [ours, theirs] = await scene.measure(() => 's0');
+    const common = {
+      item: 'node-subnet',
+      sizes: { ...sizesOf(pods), Subnets: 1 },
+      versions: await ovsdbVersions(),
+    } as const;
+    const [memory, time] = compared(`${pods.toLocaleString('en')} pods in one Subnet`, ours!, lastVersion, theirs!);
+    return [
+      { ...common, ...memory! },
+      { ...common, ...time!, ...headline(time!.what, 0.4) },
+    ];
+  });
+}
+
+/** A figure with a goal for its ratio stands in the manual. */
+const headline = (what: string, atMost: number | undefined): Pick<Finding, 'headline' | 'goal'> =>
+  atMost === undefined ? {} : { headline: what, goal: { of: 'ratio', atMost } };
 
 /** The changes are the same at both sizes, and in the node's own Vpc. */
 export function nodeTenants(): Promise<readonly Finding[]> {
   const pods = sizeList('OTHER_PODS', [10_000]).at(-1)!;
   return inScene(1, async (scene) => {
     const [small] = await scene.measure(() => 'default');
-    await scene.grow(pods, (subnet) => `v${Math.floor(subnet / 3)}`);
+    await scene.grow(pods, { vpcOf: (subnet) => `v${Math.floor(subnet / 3)}` });
     const [large] = await scene.measure(() => 'default');
     const sizes = { ...sizesOf(pods), Vpcs: Math.ceil(subnetsFor(pods) / 3) };
     const versions = await ovsdbVersions();
-    return compared(`${pods.toLocaleString('en')} pods of private Vpcs`, large!, 'a cluster of 100 pods', small!).map(
+    return compared(`${pods.toLocaleString('en')} pods in private Vpcs`, large!, 'a cluster of 100 pods', small!).map(
       (each): Finding => ({
         ...each,
         item: 'node-tenants',
@@ -111,24 +143,33 @@ async function inScene<T>(nodes: number, work: (scene: Scene) => Promise<T>): Pr
   try {
     await crowd.install();
     step(`${OWN_PODS} pods on each real node`);
-    const agents = await Promise.all(bed.nodes.map(({ name }) => startNode(bed, name)));
+    const real = await Promise.all(bed.nodes.map(({ name }) => startNode(bed, name)));
     await crowd.join(100 - OWN_PODS);
-    return await work(new Scene(bed, crowd, agents, await Churn.prepare(bed)));
+    return await work(new Scene(bed, crowd, real, await Churn.prepare(bed)));
   } finally {
     await crowd.stop();
     await bed.down();
   }
 }
 
-async function startNode(bed: Bed, name: string): Promise<Program> {
-  if (name === today) await useBundledDaemons(bed.node(name));
+interface RealNode {
+  readonly agent: Program;
+  readonly attacher: Attacher;
+  /** The address of one of its pods. */
+  readonly address: string;
+}
+
+async function startNode(bed: Bed, name: string): Promise<RealNode> {
+  if (name !== today) bed.node(name).daemonEnv['ovn-controller'] = (await unpatchedOvnRoot(console.log)).env;
+  await useBundledDaemons(bed.node(name));
   // Over TCP the bed's server drops a node that computes for 10 s, which then begins again. The bundled one waits for minutes.
   await bed.node(name).vsctl('set', 'Open_vSwitch', '.', `external_ids:ovn-remote-${name}="${bed.southbound.unix}"`);
-  const release = name === today ? {} : { bundle: join(await builtRelease(3, console.log), 'dist/agent.js') };
+  const release =
+    name === today ? {} : { bundle: join(await builtRelease(4, console.log, { images: false }), 'dist/agent.js') };
   const agent = await bed.startAgent(name, { ...(await installedAgent()), ...release });
   const attacher = await Attacher.start(bed, name, await agent.ready(120));
-  await eachOf(upTo(OWN_PODS, String), 10, () => attacher.attach());
-  return agent;
+  await eachOf(upTo(OWN_PODS - 1, String), 10, () => attacher.attach());
+  return { agent, attacher, address: (await attacher.attach()).address };
 }
 
 /** Resident MiB of a process, or of its child if that has more: ovs-vswitchd runs under a monitor. */
@@ -140,21 +181,21 @@ function workerMiB(pid: number): number {
 class Scene {
   readonly #bed: Bed;
   readonly #crowd: Crowd;
-  readonly #agents: readonly Program[];
+  readonly #nodes: readonly RealNode[];
   readonly #churn: Churn;
 
-  constructor(bed: Bed, crowd: Crowd, agents: readonly Program[], churn: Churn) {
+  constructor(bed: Bed, crowd: Crowd, nodes: readonly RealNode[], churn: Churn) {
     this.#bed = bed;
     this.#crowd = crowd;
-    this.#agents = agents;
+    this.#nodes = nodes;
     this.#churn = churn;
   }
 
   /** The ovn-controllers start anew afterwards, which saves the time for the sizes in between. */
-  async grow(pods: number, vpcOf: (subnet: number) => string): Promise<void> {
+  async grow(pods: number, layout: Layout): Promise<void> {
     step(`${pods.toLocaleString('en')} pods`);
     for (const node of this.#bed.nodes) await node.kill('ovn-controller');
-    await this.#crowd.grow(pods, vpcOf);
+    await this.#crowd.grow(pods, layout);
     if (this.#crowd.bound < pods) throw new Error(`only ${this.#crowd.bound} ports are bound`);
     step('their flows');
     for (const node of this.#bed.nodes) await node.start('ovn-controller');
@@ -173,6 +214,21 @@ class Scene {
     const costs = this.#each(workerMiB).map((memory, node) => ({ memory, 'CPU time': times[node]! }));
     for (const cost of costs) step(`MiB: ${told(cost.memory)}; ms: ${told(cost['CPU time'])}`);
     return costs;
+  }
+
+  /** Starts one more pod on each node in each of the first Subnets. Returns each node's median of the milliseconds until a pod has an answer. */
+  async firstPods(subnets: number): Promise<readonly number[]> {
+    await this.#rest();
+    step(`first pods in ${subnets} Subnets`);
+    const times = this.#nodes.map((): number[] => []);
+    for (let subnet = 0; subnet < subnets; subnet++)
+      for (const [index, { attacher, address }] of this.#nodes.entries()) {
+        const { asked, netns } = await attacher.attach(`s${subnet}`);
+        await run('ping', ['-n', '-q', '-i', '0.005', '-c', '1', '-w', '20', address], { netns });
+        times[index]!.push(performance.now() - asked);
+        await this.#bed.nbctl('--timeout=300', '--wait=hv', 'sync');
+      }
+    return times.map((each) => median(each));
   }
 
   centralMemory(): ByProgram {
@@ -194,7 +250,7 @@ class Scene {
     return this.#bed.nodes.map((node, index) => {
       const daemons = (['ovn-controller', 'ovs-vswitchd', 'ovsdb-server'] as const).map((name) => node.daemon(name));
       return Object.fromEntries(
-        [...daemons, this.#agents[index]!.daemon].map(({ name, program }) => [name, figure(program, name, index)]),
+        [...daemons, this.#nodes[index]!.agent.daemon].map(({ name, program }) => [name, figure(program, name, index)]),
       );
     });
   }

@@ -35,6 +35,7 @@ const sections: readonly Section[] = [
       'node-tenants':
         "measures one node while many pods run in other tenants' private Vpcs. The CPU time is what the node spends on changes that concern none of its own pods.",
       'node-cost': "measures the same while all these pods are in the same Vpc as the node's own pods.",
+      'node-subnet': 'puts all these pods into one Subnet, in which the node has a pod too.',
       agents:
         'opens the watches of many agents on a real API server, and then creates pods. [Large clusters](../operate/scale.md) has advice on sizing.',
     },
