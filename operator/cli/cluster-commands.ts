@@ -34,7 +34,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
     .argument('<from>', 'sender: a pod (web-0, shop/web-0), deploy/web, vm/db, node/n1, or an address')
     .argument(
       '<to>',
-      'receiver: any form that a sender can have, a Service (svc/db), or a host as curl takes it (db.shop:80, https://example.com)',
+      'receiver: a pod, workload, virtual machine, node, address, Service (svc/db), or a host name or URL (db.shop:80, https://example.com)',
     )
     .argument('[port]', "5432, udp/53, the name of a port, or icmp (default: the receiver's first port)")
     .option(...namespace)
@@ -43,7 +43,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       run<TraceFlags>(async (all) => (await import('./trace/trace.ts')).trace(from, to, port, all))(flags),
     );
 
-  command('flows', 'show connections as they begin, with the names of both ends and the policy that decided')
+  command('flows', 'show each new connection with its client, its server, and the policy that allowed or dropped it')
     .option(namespace[0], 'show only connections to or from pods in this namespace (default: all that you may see)')
     .option('--pod <name>', 'show only connections to or from this pod: web-0, shop/web-0')
     .option('-l, --selector <labels>', 'show only connections to or from pods with these labels: app=web')

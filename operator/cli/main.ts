@@ -87,7 +87,7 @@ const timeout = (standard: string) =>
   new Option('--timeout <time>', 'how long to wait').argParser(seconds).default(seconds(standard), standard);
 
 const flowsFile = () =>
-  new Option('--flows <file...>', 'observed connections, as subnetes flows -o json wrote them; - for standard input');
+  new Option('--flows <file...>', 'connections recorded with "subnetes flows -o json"; - for standard input');
 
 /** Runs a command and turns its errors into a sentence and an exit code. */
 const run =
@@ -145,7 +145,7 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   )
   .option(
     '--database-selector <labels>',
-    'label of the nodes that may run the OVN databases, as key or key=value (default: those of the control plane, else all)',
+    'label of the nodes that may run the OVN databases, as key or key=value (default: the control-plane nodes, or all nodes if there are none)',
   )
   .addOption(
     new Option(
@@ -203,7 +203,7 @@ command('install', 'install or upgrade Subnetes; settings that you omit keep the
   );
 
 command('move', 'move one node from Flannel to Subnetes: drain it, wait for its restart, test it, and uncordon it')
-  .argument('[node]', 'the node (default: only show which nodes have moved, and which is next)')
+  .argument('[node]', 'node to move from Flannel; omit it to see which nodes have moved and which is next')
   .option('--back', 'move the node back from Subnetes to Flannel')
   .option(
     '--restart-with <command>',
@@ -274,7 +274,7 @@ command('plan', 'show what kubectl apply would do to resources, pods and OVN; ex
 command('suggest', 'write NetworkPolicies that allow the connections that were observed to and from a namespace')
   .option('-n, --namespace <name>', 'namespace to write policies for (default: that of the context)')
   .addOption(
-    new Option('--watch <time>', 'how long to watch; Ctrl+C ends that early').argParser(seconds).default(60, '1m'),
+    new Option('--watch <time>', 'how long to watch; press Ctrl+C to stop early').argParser(seconds).default(60, '1m'),
   )
   .addOption(flowsFile().conflicts('watch'))
   .option('--include-dropped', 'also allow connections that were dropped because no rule allows them')
@@ -287,7 +287,7 @@ command('suggest', 'write NetworkPolicies that allow the connections that were o
 
 program
   .command('migrate')
-  .description("convert another network plugin's resources, and list what has no counterpart")
+  .description("convert another network plugin's resources, and list what Subnetes has no equivalent for")
   .addArgument(new Argument('<plugin>', 'the plugin that the resources belong to').choices(plugins))
   .argument('<path...>', 'files, folders, or - for standard input')
   // Commander reports the missing path before it looks at the plugin.
@@ -304,7 +304,7 @@ program
   )
   .option(
     '--join-cidrs <ranges>',
-    'internal ranges from which nodes connect to pods in Subnetes (default: that of a new installation)',
+    'internal ranges from which nodes connect to pods in Subnetes (default: the ranges that a new installation uses)',
     list,
   )
   .option('--cluster-name <name>', "this cluster's name in Cilium (default: from the files, else default)")
@@ -331,7 +331,7 @@ command('ipam', 'show address usage, owners, duplicates and leaks; exits with 1 
 
 command(
   'decisions',
-  'translate the policy IDs in exported IPFIX records into policy names; exits with 1 if a number is unknown',
+  'translate the policy IDs in exported IPFIX records into policy names; exits with 1 if an ID is unknown',
 )
   .argument('[number...]', 'observationPointId of a record (default: list all policies)')
   .option('-n, --namespace <name>', 'namespace to search, if you may not read the policies of all namespaces')
@@ -341,7 +341,7 @@ command(
 
 command('topology', 'draw a diagram of the network in your browser, with egress paths and problems')
   .argument('[path...]', 'manifests to show instead of a cluster')
-  .option('--plan <path...>', 'manifests whose changes the map shows')
+  .option('--plan <path...>', 'show on the diagram what applying these manifests would change')
   .option('--trace <file...>', 'output of subnetes trace -o json to show on the map; - for standard input')
   .addOption(flowsFile())
   .addOption(new Option('--watch', 'watch connections, and show who talks to whom').conflicts('flows'))

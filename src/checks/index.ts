@@ -12,19 +12,32 @@ import { ruleFindings } from './rule-findings.ts';
 import { settingsOf } from './settings.ts';
 import { workloadFindings } from './workload-findings.ts';
 
-/** The options of {@link enableChecks}. If you call the function several times, the lists from all calls are combined. */
+/**
+ * Pass these options to {@link enableChecks}, which looks for network mistakes in your manifests. If you call `enableChecks`
+ * several times, each call adds to the lists `existing` and `existingManifests`.
+ */
 export interface CheckOptions {
-  /** Objects that the cluster has and the App only refers to, as `Kind/name` or `Kind/namespace/name`. */
+  /**
+   * Lists objects that already exist in the cluster, so that references to them are not reported as mistakes. Write each object
+   * as `Kind/name` or `Kind/namespace/name`.
+   */
   readonly existing?: readonly string[];
-  /** Paths of YAML or JSON files with objects that the cluster has, such as a VpcClass. The App is checked together with them. */
+  /**
+   * Paths of YAML or JSON files that describe existing objects of the cluster, such as a VpcClass. The manifests that cdk8s
+   * generates are checked against these objects.
+   */
   readonly existingManifests?: readonly string[];
-  /** Whether warnings fail the synthesis too. A later release may add warnings. Default: false. */
+  /**
+   * If true, `cdk8s synth` fails on warnings as well as on errors. A later release of Subnetes may add warnings, so an unchanged
+   * program can fail after an upgrade. Default: false.
+   */
   readonly strict?: boolean;
 }
 
 /**
- * Makes each synthesis check all charts of the App together. Errors fail the synthesis, and warnings go to the standard error. Call this
- * function before `app.synth()`, with the App or any of its constructs. `Network` and `ClaimedNetwork` call it automatically.
+ * `enableChecks` makes `cdk8s synth` look for network mistakes across all your charts. If a check finds an error,
+ * `cdk8s synth` fails. Warnings are printed to standard error. Call `enableChecks` before `app.synth()`, and pass your cdk8s
+ * `App` or any construct in it. The constructors of `Network` and `ClaimedNetwork` call `enableChecks` for you.
  */
 export function enableChecks(scope: IConstruct, options: CheckOptions = {}): void {
   if (!Construct.isConstruct(scope)) throw new Error('enableChecks takes the App, or one of its constructs.');
@@ -45,8 +58,8 @@ export function enableChecks(scope: IConstruct, options: CheckOptions = {}): voi
 }
 
 /**
- * Suppresses the errors and warnings of `enableChecks` that have a given code, such as `NoMatchingPods`, in a construct and its
- * children. Each message ends with its code.
+ * `ignoreFinding` suppresses one type of error or warning that `enableChecks` reports. Pass the code at the end of the
+ * message, such as `NoMatchingPods`. The message is suppressed only for the cdk8s construct `scope` and its children.
  */
 export function ignoreFinding(scope: IConstruct, code: string): void {
   if (!Construct.isConstruct(scope) || typeof code !== 'string')

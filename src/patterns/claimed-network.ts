@@ -9,34 +9,46 @@ import { lazyList } from './lazy.ts';
 import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
 
-/** The options of a {@link ClaimedNetwork}. */
+/** Pass these options to the constructor of {@link ClaimedNetwork}. */
 export interface ClaimedNetworkProps extends NetworkBaseProps {
-  /** The external network to which the VpcClass connects the claim's Gateway. Only floating addresses need this option. */
+  /**
+   * The physical network from which pods get floating IPs. Name the same network that the network admin chose for Gateways in
+   * your VpcClass. You need this option only if you call `addFloatingAddress`.
+   */
   readonly gateway?: ExternalNetwork;
 }
 
-/** The VpcClaim of another team. */
+/**
+ * A `ClaimName` identifies another team's network when you call `peerWith`. It names the VpcClaim, the object with which that
+ * team requested its network.
+ */
 export interface ClaimName {
-  /** The namespace of the claim. */
+  /** The namespace of the other team's VpcClaim. */
   readonly namespace: string;
-  /** The name of the claim. */
+  /** The name of the other team's VpcClaim. */
   readonly name: string;
-  /** The claim's `metadata.uid`. A peering ends if the other team recreates its VpcClaim. Set the new uid to resume the peering. */
+  /**
+   * The `metadata.uid` of the other team's VpcClaim. If that team deletes and recreates its VpcClaim, your peering with its
+   * network ends. To resume the peering, set this field to the uid of the new VpcClaim.
+   */
   readonly uid?: string;
 }
 
 /**
- * A network that a team can deploy without cluster-wide permissions, because all its objects are in the team's namespace. The
- * network admin must have given that namespace a VpcClass.
+ * A `ClaimedNetwork` lets a team request its own network without cluster-wide permissions, because it creates objects only in
+ * the team's namespace. The network admin must first assign that namespace a VpcClass, the template for such networks.
  */
 export class ClaimedNetwork extends NetworkBase {
-  /** The network's VpcClaim. */
+  /** The VpcClaim, which is the Kubernetes object that requests this network. */
   readonly claim: VpcClaim;
   readonly #external: string | undefined;
   readonly #peers = new Map<string, ClaimName>();
   readonly #shared = new Set<string>();
 
-  /** Creates the VpcClaim, and calls `enableChecks`, so that synthesis checks the whole App. */
+  /**
+   * Creates the VpcClaim. The constructor also calls `enableChecks`, so `cdk8s synth` checks all your charts for network
+   * mistakes.
+   */
   constructor(scope: Construct, id: string, props: ClaimedNetworkProps = {}) {
     super(scope, id, props, ['gateway']);
     const { gateway } = props;
@@ -54,12 +66,12 @@ export class ClaimedNetwork extends NetworkBase {
     });
   }
 
-  /** The tiers, in the order in which they were added. */
+  /** Lists the groups of pods (tiers) that you added with `addTier`, in the order of the calls. */
   get tiers(): readonly ClaimedTier[] {
     return this.node.children.filter((child) => child instanceof ClaimedTier);
   }
 
-  /** Adds a tier, a group of pods with its own Subnet. The tier accepts no connection until you allow one. */
+  /** Adds a tier, a group of pods with its own Subnet. These pods accept only the connections that you allow. */
   addTier(name: string, options: ClaimedTierOptions): ClaimedTier {
     const tier = new ClaimedTier(this, name, options, this.#external);
     // The claim follows the SecurityGroup in the output, so that no pod starts before its tier is closed.
@@ -68,8 +80,9 @@ export class ClaimedNetwork extends NetworkBase {
   }
 
   /**
-   * Opens a Service of this network to pods of the default Vpc, in the namespaces that the VpcClass selects. You must also admit
-   * these clients to the tier of the Service's pods, by passing `Peer.namespace(name)` to `allowFrom`.
+   * Makes a Service of this network reachable from pods in the cluster's default network. The network admin's VpcClass decides
+   * which namespaces may connect. The Service's backend pods still block these clients until you allow the clients' namespace
+   * with `connections.allowFrom(Peer.namespace(name), port)`.
    */
   shareService(service: string | IConstruct): void;
   shareService(service: string | IConstruct, ...extra: readonly unknown[]): void {
@@ -78,9 +91,10 @@ export class ClaimedNetwork extends NetworkBase {
   }
 
   /**
-   * Connects this network to another one, which must agree. If you pass a ClaimedNetwork of this App, both sides are configured.
-   * If you name another team's VpcClaim, that team must list your VpcClaim as a peer too. A tier accepts connections from the
-   * other network only after you call `allowFrom`.
+   * Peers this network with another network. A peering works only if each network lists the other as a peer. If you pass a
+   * `ClaimedNetwork` from the same cdk8s program, this one call configures both networks. If you name another team's VpcClaim,
+   * that team must list your VpcClaim as a peer too. Your pods still block connections from the other network until you allow
+   * them with `connections.allowFrom`.
    */
   peerWith(other: ClaimedNetwork | ClaimName): void;
   peerWith(other: ClaimedNetwork | ClaimName, ...extra: readonly unknown[]): void {

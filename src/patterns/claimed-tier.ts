@@ -7,25 +7,37 @@ import type { NetworkBase } from './network-base.ts';
 import { checkedCidrs } from './ranges.ts';
 import { TierBase, type TierBaseOptions } from './tier-base.ts';
 
-/** The options of a tier in a {@link ClaimedNetwork}. */
+/** Pass these options to `addTier`, which adds a group of pods (a tier) to a {@link ClaimedNetwork}. */
 export interface ClaimedTierOptions extends TierBaseOptions {
   /**
-   * Whether the pods may connect to hosts outside. With `true` they leave through the claim's Gateway, and with `'nodes'` through their own
-   * node. With `'inherit'`, which is for a VpcClass with `sharedVpc`, they leave as the other pods of that Vpc do. Default: false.
+   * Whether the pods may connect to external hosts. With `true`, their traffic leaves through the network's NAT gateway. With
+   * `'nodes'`, it leaves through the node on which each pod runs. Use `'inherit'` if the network admin has put all teams into
+   * one existing Vpc (`sharedVpc` in the VpcClass). Your pods then use that Vpc's default path to external hosts. Default:
+   * false.
    */
   readonly egress?: boolean | 'nodes' | 'inherit';
   /**
-   * A range inside `ownRanges` of the VpcClass, or one of each family. Default: the controller allocates a range, which stays the
-   * same unless you rename the tier.
+   * The address range for this group of pods, or an IPv4 and an IPv6 range. The network admin lists the ranges from which you
+   * may choose in the VpcClass's field `ownRanges`. Default: Subnetes allocates a range, which stays the same unless you rename
+   * the group.
    */
   readonly cidr?: string | readonly string[];
-  /** The size of the IPv4 range that the cluster chooses. Default: the size in the VpcClass. */
+  /**
+   * The prefix length of the IPv4 range that Subnetes allocates for the pods. Default: the prefix length that the network admin
+   * set in the VpcClass.
+   */
   readonly prefixLength?: number;
 }
 
-/** A Subnet of a VpcClaim and a SecurityGroup for the same pods. `ClaimedNetwork.addTier` creates it. */
+/**
+ * A `ClaimedTier` is a group of pods with its own Subnet and its own firewall rules (a SecurityGroup). To create one, call
+ * `ClaimedNetwork.addTier`.
+ */
 export class ClaimedTier extends TierBase {
-  /** The name of the Subnet that the controller creates for the tier: `NAMESPACE--NETWORK--TIER`. */
+  /**
+   * The name of the Subnet that the Subnetes controller creates for this group of pods. The name has the form
+   * `NAMESPACE--NETWORK--TIER`.
+   */
   readonly subnetName: string;
   /** @internal */
   protected readonly _ranges: readonly Cidr[];

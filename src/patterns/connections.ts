@@ -10,16 +10,23 @@ import type { NamespacePolicy } from './namespace-policy.ts';
 import { Peer, type PeerSpec } from './peer.ts';
 import { Port } from './port.ts';
 
-/** A tier, or a construct of your own that exposes a tier's `connections` as its own property. */
+/**
+ * A `Connectable` is a group of pods that you can pass to `allowFrom` or `allowTo`. Every group that `addTier` returns is a
+ * `Connectable`. If a class of your own wraps such a group, expose the group's property `connections` to make your class a
+ * `Connectable` too.
+ */
 export interface Connectable {
-  /** The connections that the tier accepts. */
+  /** The firewall rules that decide who may connect to this group of pods. */
   readonly connections: Connections;
 }
 
 /** How many peers, and how many ports, the API server accepts in one rule. */
 const MAX_RULE_ENTRIES = 16;
 
-/** The connections that the pods of a tier accept. Replies are always allowed. */
+/**
+ * `Connections` holds the firewall rules that decide who may connect to a group of pods (a tier). The rules are stateful, so
+ * reply packets are always allowed.
+ */
 export class Connections {
   readonly #tier: IConstruct;
   readonly #group: PeerSpec;
@@ -34,14 +41,21 @@ export class Connections {
     this.#group = group;
   }
 
-  /** Accepts connections from a tier, a {@link Peer} or the members of a SecurityGroup. A tier of another network needs a peering too. */
+  /**
+   * Allows `source` to connect to this group of pods on the given ports. The source can be another group from `addTier`, a
+   * {@link Peer} such as an address range, or a SecurityGroup. If the source pods are in another network, you must also connect
+   * the two networks with `peerWith`.
+   */
   allowFrom(source: Connectable | Peer | SecurityGroup, ports: Port | readonly Port[]): void;
   allowFrom(source: Connectable | Peer | SecurityGroup, ...ports: readonly (Port | readonly Port[])[]): void {
     this.#allow(this.#peersOf(source), ports.flat());
     if (source instanceof Peer && source._namespace !== undefined) this.#policy.allow(source._namespace, ports.flat());
   }
 
-  /** Lets this tier connect to another tier. It has the same effect as `allowFrom` on the other tier. */
+  /**
+   * Allows this group of pods to connect to the pods of `target`. `a.connections.allowTo(b, port)` has the same effect as
+   * `b.connections.allowFrom(a, port)`.
+   */
   allowTo(target: Connectable, ports: Port | readonly Port[]): void;
   allowTo(target: Connectable, ...ports: readonly (Port | readonly Port[])[]): void {
     if (!(target?.connections instanceof Connections))
@@ -52,7 +66,7 @@ export class Connections {
     target.connections.#allow([this.#group], ports.flat());
   }
 
-  /** Lets the pods of this tier connect to each other, as the members of a database cluster must. */
+  /** Allows the pods of this group to connect to each other, for example for replication between database pods. */
   allowInternally(ports: Port | readonly Port[]): void;
   allowInternally(...ports: readonly (Port | readonly Port[])[]): void {
     this.#allow([this.#group], ports.flat());

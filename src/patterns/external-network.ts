@@ -4,7 +4,10 @@ import { enableChecks } from '../checks/index.ts';
 import { Subnet } from '../constructs/index.ts';
 import { shown } from './mistakes.ts';
 
-/** Where a Gateway leads: a physical network, which the network admin describes in a Subnet of type External, or the network of the nodes. */
+/**
+ * An `ExternalNetwork` is the network on the outer side of a NAT gateway. It is either the nodes' own network or a physical
+ * network such as a VLAN. The network admin describes each such physical network in a Subnet of type External.
+ */
 export class ExternalNetwork {
   readonly #name: string | undefined;
   readonly #isExisting: boolean;
@@ -15,8 +18,8 @@ export class ExternalNetwork {
   }
 
   /**
-   * An External Subnet that the cluster already has. Synthesis does not verify that the Subnet exists, or that it permits the
-   * addresses that the App requests.
+   * Refers to a physical network by the name of its Subnet, which must already exist in the cluster. `cdk8s synth` does not
+   * verify that this Subnet exists, or that you may use the addresses that you request from it.
    */
   static fromName(name: string): ExternalNetwork {
     if (typeof name !== 'string' || !/^[-a-z0-9]+$/.test(name))
@@ -24,14 +27,17 @@ export class ExternalNetwork {
     return new ExternalNetwork(name, true);
   }
 
-  /** An External Subnet that this App defines. */
+  /** Refers to a physical network that you define in the same cdk8s program, as a Subnet of type External. */
   static fromSubnet(subnet: Subnet): ExternalNetwork {
     if (!(subnet instanceof Subnet))
       throw new Error(`ExternalNetwork.fromSubnet takes a Subnet construct, but got ${shown(subnet)}.`);
     return new ExternalNetwork(subnet.name, false);
   }
 
-  /** The network of the nodes. Traffic leaves with the address of the Gateway's active node, and floating addresses are not possible. */
+  /**
+   * Connects the NAT gateway to the nodes' own network. One node at a time acts as the gateway, and outgoing traffic gets that
+   * node's address as its source. Such a gateway does not support floating IPs.
+   */
   static nodes(): ExternalNetwork {
     return new ExternalNetwork(undefined, false);
   }

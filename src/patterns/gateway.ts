@@ -5,16 +5,16 @@ import type { GatewayPlacementProps, GatewaySpecProps, OutsideQoSProps } from '.
 import { ExternalNetwork } from './external-network.ts';
 import { at, refuse, shown } from './mistakes.ts';
 
-/** The details of a network's Gateway. */
+/** `GatewayOptions` configures the Gateway, which connects a private network to external hosts through NAT. */
 export interface GatewayOptions {
   /** The network to which the Gateway connects. */
   readonly external: ExternalNetwork;
   /**
-   * The Gateway's addresses. Outgoing traffic gets the first IPv4 or IPv6 address as its source. Default: the cluster allocates
-   * one of each family.
+   * The Gateway's addresses on the external network. The Gateway uses the first address of each IP family for SNAT. Default:
+   * Subnetes allocates one address of each IP family.
    */
   readonly addresses?: readonly string[];
-  /** The nodes that may carry the traffic. Default: any two nodes. */
+  /** Selects the nodes on which the Gateway may run. Default: any two nodes. */
   readonly placement?: GatewayPlacementProps;
   /** Rate limits for the sum of all traffic through the Gateway. Default: none. */
   readonly qos?: OutsideQoSProps;

@@ -10,21 +10,28 @@ import { serveNamespace } from './namespaces.ts';
 import { apiObjectOf } from './pod-selection.ts';
 import { TierSelectors } from './tier-selectors.ts';
 
-/** The options that every network has. */
+/** The constructors of `Network` and `ClaimedNetwork` both accept these options. */
 export interface NetworkBaseProps {
-  /** The name of the Vpc or VpcClaim, with which the names of the tiers' objects begin. Default: the construct's id. */
+  /**
+   * The name of the network's Vpc or VpcClaim object. It is also used in the names of the network's Subnets and SecurityGroups.
+   * Default: the `id` that you pass to the constructor.
+   */
   readonly name?: string;
-  /** The namespace of the pods: a name, or a Namespace construct such as that of cdk8s-plus. Default: the chart's namespace, else the network's name. */
+  /**
+   * The namespace of the network's pods. Pass its name, or the cdk8s construct that defines it, such as a `Namespace` of
+   * cdk8s-plus. The default is the namespace of the cdk8s chart. If the chart has no namespace, the network's name is used as
+   * the namespace.
+   */
   readonly namespace?: string | IConstruct;
 }
 
-/** The common part of {@link Network} and {@link ClaimedNetwork}. Do not extend this class directly. */
+/** `NetworkBase` is the base class of {@link Network} and {@link ClaimedNetwork}. Do not extend this class directly. */
 export abstract class NetworkBase extends Construct {
-  /** The name of the Vpc or VpcClaim. */
+  /** The name of the network, which is also the name of its Vpc or VpcClaim object. */
   readonly name: string;
   /** The name of the namespace whose pods the network serves. */
   readonly namespaceName: string;
-  /** The tiers, in the order in which they were added. */
+  /** Lists the groups of pods (tiers) that you added with `addTier`, in the order of the calls. */
   abstract readonly tiers: readonly IConstruct[];
   /** @internal */
   readonly _selectors: TierSelectors;
@@ -52,9 +59,10 @@ export abstract class NetworkBase extends Construct {
   }
 
   /**
-   * Lets a Service of type NodePort or LoadBalancer answer on the nodes. Pass its name or its construct. You must also admit the
-   * clients to the tier of the Service's pods with `allowFrom`. Use `Peer.nodes()`, because nodes apply SNAT. With
-   * `externalTrafficPolicy: Local`, allow the clients' own ranges too.
+   * Makes a Service of type NodePort or LoadBalancer reachable through the nodes. Pass the Service's name, or the cdk8s
+   * construct that defines it. Nodes apply SNAT to the clients, so you must also allow the nodes to reach the backend pods, with
+   * `connections.allowFrom(Peer.nodes(), port)`. If the Service has `externalTrafficPolicy: Local`, clients keep their source
+   * addresses, so allow the clients' address ranges too.
    */
   exposeService(service: string | IConstruct): void;
   exposeService(service: string | IConstruct, ...extra: readonly unknown[]): void {

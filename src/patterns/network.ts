@@ -18,50 +18,68 @@ import { apiObjectOf } from './pod-selection.ts';
 import { RangePlan } from './ranges.ts';
 import { Tier, type TierContext, type TierOptions } from './tier.ts';
 
-/** The options of a {@link Network}. */
+/** Pass these options to the constructor of {@link Network}. */
 export interface NetworkProps extends NetworkBaseProps {
   /**
-   * The range that the tiers share, such as `'10.20.0.0/16'`, or one range of each family. Changing this option changes the range
-   * of every tier that has no `cidr` of its own.
+   * The address range of the whole network, such as `'10.20.0.0/16'`. For dual stack, pass an IPv4 and an IPv6 range. Each call
+   * of `addTier` creates a Subnet inside this range. If you change this option, each Subnet gets a new range, unless you passed
+   * an explicit `cidr` to `addTier`.
    */
   readonly cidr: string | readonly string[];
   /**
-   * The size of a tier's IPv4 range. An IPv6 range is a /64. Changing this option changes the range of every tier that has no
-   * `cidr` of its own. Default: 24.
+   * The IPv4 prefix length of the Subnets that `addTier` creates. Their IPv6 prefix length is 64. If you change this option,
+   * each Subnet gets a new range, unless you passed an explicit `cidr` to `addTier`. Default: 24.
    */
   readonly tierPrefixLength?: number;
-  /** Creates a Gateway, for tiers with `egress: true` and for floating addresses. Default: no Gateway. */
+  /**
+   * Creates a Gateway, which connects the network to external hosts through NAT. You need a Gateway if you use floating IPs, or
+   * if you pass `egress: true` to `addTier`. Default: no Gateway.
+   */
   readonly gateway?: ExternalNetwork | GatewayOptions;
   /**
-   * Whether to create the Namespace, if the option `namespace` is a name. With `false`, give the existing Namespace the label
-   * `subnetes.io/default-subnet: never` yourself. Default: true.
+   * Whether to create the pods' Namespace. This option applies if you specify the namespace by name. If you set `false`, label
+   * the existing Namespace with `subnetes.io/default-subnet: never`, so that its pods can't start in the cluster's default
+   * network. Default: true.
    */
   readonly createNamespace?: boolean;
   /** The cluster's DNS Service, which every pod may use. Default: `kube-dns` in `kube-system`. */
   readonly dnsService?: ServiceName;
-  /** Further Services of the cluster that every pod may use, such as `{ namespace: 'default', name: 'kubernetes' }`. Default: none. */
+  /**
+   * Services outside this network that all its pods may use in addition to cluster DNS. For the API server, list
+   * `{ namespace: 'default', name: 'kubernetes' }`. Default: none.
+   */
   readonly clusterServices?: readonly ServiceName[];
-  /** The private ranges that pods may reach when they leave with a node's address. Default: only public addresses. */
+  /**
+   * If pods send outgoing traffic with a node's address (SNAT), they can reach only public addresses by default. List here the
+   * private address ranges that these pods may also reach.
+   */
   readonly allowedPrivateCidrs?: readonly string[];
 }
 
-/** The options of `Network.shareService`. */
+/** Pass these options to `Network.shareService`, which makes a Service reachable from the cluster's default network. */
 export interface ShareOptions {
-  /** The names of the namespaces in the default Vpc whose pods may use the Service. */
+  /** The namespaces whose pods may connect to the Service. These client pods must be in the cluster's default network. */
   readonly namespaces: readonly string[];
 }
 
 const usualDnsService: ServiceName = { namespace: 'kube-system', name: 'kube-dns' };
 
-/** A private Vpc for the pods of one namespace, divided into tiers. Applying it needs the permissions of the network admin. */
+/**
+ * A `Network` creates an isolated network (a Vpc) for the pods of one namespace. You divide the pods into groups called tiers,
+ * such as web servers and databases. The generated manifests contain cluster-scoped objects, so you need the permissions of
+ * the network admin to apply them.
+ */
 export class Network extends NetworkBase {
   /** The network's Vpc. */
   readonly vpc: Vpc;
   /** The network's Gateway, if the option `gateway` is set. */
   readonly gateway: Gateway | undefined;
-  /** The Namespace that the network created or was given. It is undefined with `createNamespace: false`. */
+  /**
+   * The Namespace of the network's pods, whether `Network` created it or you passed it as an option. This property is undefined
+   * if you set `createNamespace: false`.
+   */
   readonly namespace: ApiObject | undefined;
-  /** The network's address ranges, from which each tier gets a part. */
+  /** The address ranges of the whole network, which are divided among its Subnets. */
   readonly cidrs: readonly string[];
   readonly #context: TierContext;
   /** The peerings, by the name of the other Vpc. */
@@ -69,7 +87,10 @@ export class Network extends NetworkBase {
   /** The client namespaces of each shared Service. */
   readonly #shared = new Map<string, Set<string>>();
 
-  /** Creates the Namespace, the Vpc and the Gateway, and calls `enableChecks`, so that synthesis checks the whole App. */
+  /**
+   * Creates the Namespace, the Vpc and the Gateway. The constructor also calls `enableChecks`, so `cdk8s synth` checks all your
+   * charts for network mistakes.
+   */
   constructor(scope: Construct, id: string, props: NetworkProps) {
     super(scope, id, props, [
       'cidr',
@@ -93,22 +114,23 @@ export class Network extends NetworkBase {
     this.#context = { plan, gateway: this.gateway, external: spec?.external.subnet as string | undefined };
   }
 
-  /** The tiers, in the order in which they were added. */
+  /** Lists the groups of pods (tiers) that you added with `addTier`, in the order of the calls. */
   get tiers(): readonly Tier[] {
     return this.node.children.filter((child) => child instanceof Tier);
   }
 
   /**
-   * Adds a tier, a group of pods with its own Subnet. The tier accepts no connection until you allow one. Its range depends on
-   * its own name and options, and never on other tiers.
+   * Adds a tier, a group of pods with its own Subnet. These pods accept only the connections that you allow. Adding a tier never
+   * changes the address ranges of the other tiers.
    */
   addTier(name: string, options: TierOptions): Tier {
     return new Tier(this, name, options, this.#context);
   }
 
   /**
-   * Creates routes in both directions to another Network, a Vpc construct, or an existing Vpc by its name. A tier accepts
-   * connections from the other network only after you call `allowFrom`.
+   * Peers this network with another network, by creating routes in both directions. Pass a `Network`, a `Vpc`, or the name of a
+   * Vpc that exists in the cluster. Your pods still block connections from the other network until you allow them with
+   * `connections.allowFrom`.
    */
   peerWith(other: Network | Vpc | string): VpcPeering;
   peerWith(other: Network | Vpc | string, ...extra: readonly unknown[]): VpcPeering {
@@ -134,8 +156,9 @@ export class Network extends NetworkBase {
   }
 
   /**
-   * Lets pods of the default Vpc, such as an ingress controller, use a Service. You must also admit these clients to the tier of
-   * the Service's pods, by passing `Peer.namespace(name)` to `allowFrom`.
+   * Makes a Service of this network reachable from pods in the cluster's default network, such as an ingress controller. The
+   * Service's backend pods still block these clients until you allow the clients' namespace with
+   * `connections.allowFrom(Peer.namespace(name), port)`.
    */
   shareService(service: string | IConstruct, options: ShareOptions): void {
     checkOptions(at(this, 'shareService'), options, ['namespaces']);

@@ -7,7 +7,10 @@ import { checkedCidr } from './ranges.ts';
 /** @internal An entry of a rule's `peers`. */
 export type PeerSpec = { readonly cidr: string } | { readonly namespace: string; readonly group: string };
 
-/** A source of connections, for `connections.allowFrom`. */
+/**
+ * A `Peer` describes the clients that a firewall rule allows, such as an address range or a namespace. Pass the `Peer` to
+ * `connections.allowFrom`.
+ */
 export class Peer {
   /** @internal The entries for a SecurityGroup. An undefined entry stands for every source. */
   readonly _specs: readonly (PeerSpec | undefined)[];
@@ -20,8 +23,8 @@ export class Peer {
   }
 
   /**
-   * Every source that has a route to the tier, which includes all other tiers. Allowing this peer does not by itself make the
-   * tier reachable from outside the network.
+   * Matches every client, including all pods of the same network. A rule with `Peer.any()` only opens the firewall, so external
+   * clients still need a path to the pods, such as a floating IP.
    */
   static any(): Peer;
   static any(...extra: readonly unknown[]): Peer {
@@ -29,14 +32,17 @@ export class Peer {
     return new Peer([undefined]);
   }
 
-  /** An IPv4 or IPv6 range such as `192.0.2.0/24`, or a single address. */
+  /** Matches the clients in an IPv4 or IPv6 range such as `192.0.2.0/24`. You can also pass a single address. */
   static cidr(cidr: string): Peer;
   static cidr(cidr: string, ...extra: readonly unknown[]): Peer {
     checkNoMore('Peer.cidr', extra, 'Call allowFrom once for each range.');
     return new Peer([{ cidr: formatCidr(checkedCidr('The range of Peer.cidr', cidr)) }]);
   }
 
-  /** The members of a SecurityGroup that another program defines. The group of a tier has the name `NETWORK-TIER`. */
+  /**
+   * Matches the pods of a SecurityGroup that is defined outside your cdk8s program. If another team calls `addTier('web', ...)`
+   * on its network `main`, the resulting SecurityGroup is named `main-web`.
+   */
   static securityGroup(namespace: string, name: string): Peer {
     if (typeof namespace !== 'string' || typeof name !== 'string')
       throw new Error(
@@ -45,12 +51,18 @@ export class Peer {
     return new Peer([{ namespace, group: name }]);
   }
 
-  /** The nodes, and all clients that they forward with SNAT to an exposed Service. This peer does not match the pods of any tier. */
+  /**
+   * Matches connections that come from the nodes. These include connections to a NodePort or LoadBalancer Service, if a node
+   * forwards them with SNAT. `Peer.nodes()` does not match the network's own pods.
+   */
   static nodes(): Peer {
     return new Peer(Object.values(internalRanges.serviceLink).map((cidr) => ({ cidr })));
   }
 
-  /** All pods of a namespace, such as the clients of a shared Service. Rules for this peer become a NetworkPolicy, so they can't allow ICMP. */
+  /**
+   * Matches all pods of a namespace, for example the namespace of an ingress controller. A rule with `Peer.namespace` is
+   * implemented as a NetworkPolicy, so the rule can't allow ICMP.
+   */
   static namespace(name: string): Peer;
   static namespace(name: string, ...extra: readonly unknown[]): Peer {
     checkNoMore('Peer.namespace', extra, 'Call allowFrom once for each namespace.');

@@ -10,12 +10,17 @@ import { compare } from '../model/precedence.ts';
 import { equal } from '../store/equal.ts';
 import { at, refuse, shown } from './mistakes.ts';
 
-/** Labels such as `{ app: 'web' }`, a label selector, or a workload: one of cdk8s-plus, or a plain construct such as a `KubeDeployment`. */
+/**
+ * A `PodSource` selects pods by their labels or by their workload. To select by labels, pass a map such as `{ app: 'web' }` or
+ * a label selector. To select by workload, pass the cdk8s construct that defines the workload, such as a `KubeDeployment` or a
+ * `Deployment` of cdk8s-plus.
+ */
 export type PodSource = Readonly<Record<string, string>> | LabelSelector | IConstruct;
 
 /**
- * The pods of a tier. If you pass a list, its selectors may differ only in the value of one label. `'others'` means the pods
- * that no other tier selects.
+ * A `PodSelection` chooses the pods that form a tier, which is a group of pods with its own Subnet. If you pass a list of
+ * selectors, Subnetes merges them into one selector. They may therefore differ only in the value of one label, as in
+ * `[{ app: 'web' }, { app: 'api' }]`. The value `'others'` selects all pods of the namespace that belong to no other tier.
  */
 export type PodSelection = PodSource | readonly PodSource[] | 'others';
 

@@ -2,7 +2,10 @@
 import type { SecurityGroupPortProps } from '../constructs/index.ts';
 import { checkNoMore, shown } from './mistakes.ts';
 
-/** A protocol with destination ports. The port is the one on which the pod listens, and not the port of a Service. */
+/**
+ * A `Port` specifies the protocol and the destination ports that a firewall rule allows. Rules match the port on which the pod
+ * listens, so for a Service, use its `targetPort`.
+ */
 export class Port {
   readonly #spec: SecurityGroupPortProps | undefined;
 
@@ -71,7 +74,7 @@ export class Port {
     return this.#spec;
   }
 
-  /** A text such as `TCP 443` or `UDP 5000-5100`. */
+  /** Returns the protocol and ports as a string, such as `TCP 443` or `UDP 5000-5100`. */
   toString(): string {
     if (!this.#spec) return 'all traffic';
     const { protocol, port, endPort } = this.#spec;

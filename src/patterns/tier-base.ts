@@ -25,42 +25,58 @@ import { NamespacePolicy } from './namespace-policy.ts';
 import type { NetworkBase } from './network-base.ts';
 import { apiObjectOf, type PodSelection } from './pod-selection.ts';
 
-/** The options that every tier has. */
+/** `Network.addTier` and `ClaimedNetwork.addTier` both accept these options. */
 export interface TierBaseOptions {
-  /** The pods and virtual machines of the tier. */
+  /** Selects the pods and virtual machines that belong to the group that `addTier` creates. */
   readonly pods: PodSelection;
 }
 
-/** Who gets an address: a pod by its name, such as `'db-0'`, a virtual machine by its name, or a Pod or VirtualMachine construct. */
+/**
+ * An `AddressTarget` identifies the pod or virtual machine to which you assign an IP address. For a pod, pass its name, such
+ * as `'db-0'`. For a virtual machine, pass `{ virtualMachine: 'name' }`. You can also pass the cdk8s construct that defines
+ * the Pod or VirtualMachine.
+ */
 export type AddressTarget = string | { readonly virtualMachine: string } | IConstruct;
 
-/** Rate limits for each pod of a tier. A text such as `'100M'` is a rate in bits per second. */
+/**
+ * `RateLimits` sets bandwidth limits that apply to each pod separately. Write each rate in bits per second, such as `'100M'`
+ * for 100 Mbit/s.
+ */
 export interface RateLimits {
-  /** The limit for what a pod receives. */
+  /** The maximum rate at which each pod may receive traffic. */
   readonly ingress?: string | QoSPolicyIngressProps;
-  /** The limit for what a pod sends. */
+  /** The maximum rate at which each pod may send traffic. */
   readonly egress?: string | QoSPolicyEgressProps;
 }
 
-/** The options of a traffic mirror. */
+/** Pass these options to `addMirror`, which sends copies of pods' packets to a receiver such as a sniffer. */
 export interface MirrorOptions {
-  /** Where the copies go, for example `{ pod: { name: 'sniffer' } }`. */
+  /** The receiver of the mirrored packets, for example `{ pod: { name: 'sniffer' } }`. */
   readonly sink: MirrorSessionSinkProps;
-  /** The direction of the copied packets, seen from the tier's pods. Default: `'Both'`. */
+  /**
+   * Whether to mirror the packets that the pods receive (`'Ingress'`), the packets that they send (`'Egress'`), or both.
+   * Default: `'Both'`.
+   */
   readonly direction?: 'Ingress' | 'Egress' | 'Both';
-  /** How long the mirror runs. Default: 3600. */
+  /** The number of seconds after which packet mirroring stops. Default: 3600. */
   readonly expiresAfterSeconds?: number;
 }
 
-/** The common part of {@link Tier} and {@link ClaimedTier}. Do not extend this class. */
+/** `TierBase` is the base class of {@link Tier} and {@link ClaimedTier}. Do not extend this class. */
 export abstract class TierBase extends Construct implements Connectable {
-  /** The name of the tier within its network. */
+  /** The name that you gave this group of pods when you called `addTier`. */
   readonly name: string;
-  /** The connections that the tier accepts. It accepts none at first, not even from its own pods. */
+  /**
+   * The firewall rules that decide who may connect to this group of pods. Until you add a rule, the pods accept no connections,
+   * not even from each other.
+   */
   readonly connections: Connections;
-  /** The SecurityGroup that enforces the connections. Its name is `NETWORK-TIER`. */
+  /**
+   * The SecurityGroup that holds the firewall rules for this group of pods (tier). It is named after the network and the tier,
+   * as in `tickets-web`.
+   */
   readonly securityGroup: SecurityGroup;
-  /** The name of the tier's Subnet. */
+  /** The name of the Subnet from which this group of pods gets its addresses. */
   abstract readonly subnetName: string;
   /** @internal The selector of the pods, which cdk8s resolves at synthesis. */
   protected readonly _podSelector: LabelSelector;
@@ -95,14 +111,18 @@ export abstract class TierBase extends Construct implements Connectable {
     settingsOf(this).tiers.set(this.securityGroup, this.#ips);
   }
 
-  /** The NetworkPolicy that is created when you allow connections from `Peer.namespace`. It is undefined if the tier has no such rule. */
+  /**
+   * If you allow connections from a namespace with `Peer.namespace`, this property holds the NetworkPolicy that implements the
+   * rule. Otherwise the property is undefined.
+   */
   get networkPolicy(): ApiObject | undefined {
     return this.#policy.object;
   }
 
   /**
-   * Gives a pod or virtual machine an address that it keeps. Pass a complete address, an IPv4 and an IPv6 address, or a position
-   * in the tier's range, such as `10` for 10.20.2.10. Without an address, the cluster chooses one.
+   * Gives a pod or virtual machine a static IP address. Pass one address, or a list with an IPv4 and an IPv6 address. You can
+   * also pass a number as an offset into the Subnet's range: in 10.20.2.0/24, `10` means 10.20.2.10. If you omit `address`,
+   * Subnetes chooses a free address.
    */
   addFixedAddress(target: AddressTarget, address?: number | string | readonly string[]): IP;
   addFixedAddress(
@@ -124,9 +144,9 @@ export abstract class TierBase extends Construct implements Connectable {
   }
 
   /**
-   * Gives a pod or virtual machine an address of the external network. The target can then open outgoing connections from that
-   * address, even if its tier lacks the option `egress`. You must still admit incoming clients with `connections.allowFrom`.
-   * Without an address, the cluster chooses one.
+   * Gives a pod or virtual machine a floating IP, which is an external address with one-to-one NAT. The pod or virtual machine
+   * can then connect to external hosts, even if you did not enable `egress` for it. Incoming connections stay blocked until you
+   * allow them with `connections.allowFrom`. If you omit `address`, Subnetes chooses a free address.
    */
   addFloatingAddress(target: AddressTarget, address?: string | readonly string[]): IP;
   addFloatingAddress(target: AddressTarget, address?: string | readonly string[], ...extra: readonly unknown[]): IP {
@@ -140,7 +160,10 @@ export abstract class TierBase extends Construct implements Connectable {
     return this.#addIp('floating', target, listOf(address), { subnet: this._external, floating: true });
   }
 
-  /** Limits the rate of each pod of the tier. You can call it only once for a tier, so pass the ingress and egress limits together. */
+  /**
+   * Limits the bandwidth of each pod in this group. You can call `limit` only once for each group, so pass the ingress and
+   * egress limits together.
+   */
   limit(limits: RateLimits): QoSPolicy {
     checkOptions(at(this, 'limit'), limits, ['ingress', 'egress']);
     if (this.node.tryFindChild('QoSPolicy'))
@@ -154,7 +177,10 @@ export abstract class TierBase extends Construct implements Connectable {
     return new QoSPolicy(this, 'QoSPolicy', { metadata: this.#metadata(), spec });
   }
 
-  /** Copies the packets of the tier's pods to a sink, for a limited time. */
+  /**
+   * Mirrors the traffic of this group of pods for a limited time. The copied packets go to the receiver that you name in
+   * `options.sink`.
+   */
   addMirror(name: string, options: MirrorOptions): MirrorSession {
     const metadata = this.#metadata(checkedName(this, "A mirror's name", name));
     checkOptions(at(this, 'addMirror'), options, ['sink', 'direction', 'expiresAfterSeconds']);

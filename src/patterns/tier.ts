@@ -16,18 +16,23 @@ import type { NetworkBase } from './network-base.ts';
 import { checkedCidrs, type RangePlan } from './ranges.ts';
 import { TierBase, type TierBaseOptions } from './tier-base.ts';
 
-/** The options of a tier in a {@link Network}. */
+/** Pass these options to `addTier`, which adds a group of pods (a tier) to a {@link Network}. */
 export interface TierOptions extends TierBaseOptions {
-  /** Whether the pods may connect to hosts outside. With `true` they leave through the network's Gateway, and with `'nodes'` through their own node. Default: false. */
+  /**
+   * Whether the pods may connect to external hosts. With `true`, their traffic leaves through the network's NAT gateway. With
+   * `'nodes'`, it leaves through the node on which each pod runs. Default: false.
+   */
   readonly egress?: boolean | 'nodes';
   /**
-   * Which block of the network's range the tier gets: `2` is `10.20.2.0/24` in `10.20.0.0/16`. Default: a block that is chosen by
-   * a hash of the tier's name.
+   * Chooses the address range for this group of pods. The network's range is divided into equal blocks, which are numbered from
+   * 0. For example, in the network `10.20.0.0/16`, index `2` gives `10.20.2.0/24`. By default, Subnetes chooses the block from a
+   * hash of the group's name.
    */
   readonly index?: number;
   /**
-   * The tier's range inside the network's range, or one of each family. Use it if the tier needs a larger or smaller range than
-   * the others. Default: a range of the network's `tierPrefixLength`.
+   * An explicit address range for this group of pods, which must lie inside the network's range. For dual stack, pass an IPv4
+   * and an IPv6 range. Use this option if one group needs a larger or smaller range than the others. By default, the network's
+   * option `tierPrefixLength` sets the size of the range.
    */
   readonly cidr?: string | readonly string[];
   /**
@@ -35,7 +40,10 @@ export interface TierOptions extends TierBaseOptions {
    * address. Default: the Gateway's first address.
    */
   readonly egressAddress?: string | readonly string[];
-  /** Further fields of the Subnet. The default of `retain` is `StatefulSetsAndVirtualMachines`. */
+  /**
+   * Sets additional fields in the `spec` of the pods' Subnet. `retain` defaults to `StatefulSetsAndVirtualMachines`, so
+   * StatefulSet pods and virtual machines keep their addresses when they restart.
+   */
   readonly subnet?: Pick<
     SubnetSpecProps,
     'dhcp' | 'excludes' | 'limits' | 'mtu' | 'qos' | 'retain' | 'routerAdvertisements' | 'virtualIPs'
@@ -49,13 +57,19 @@ export interface TierContext {
   readonly external: string | undefined;
 }
 
-/** A Subnet and a SecurityGroup for the same pods. `Network.addTier` creates it. */
+/**
+ * A `Tier` is a group of pods with its own Subnet and its own firewall rules (a SecurityGroup). To create one, call
+ * `Network.addTier`.
+ */
 export class Tier extends TierBase {
-  /** The tier's Subnet. Its name is `NETWORK-TIER`. */
+  /**
+   * The Subnet from which this group of pods (tier) gets its addresses. It is named after the network and the tier, as in
+   * `tickets-web`.
+   */
   readonly subnet: Subnet;
-  /** The name of the tier's Subnet. */
+  /** The name of the Subnet from which this group of pods gets its addresses. */
   readonly subnetName: string;
-  /** The tier's ranges, one for each range of the network. */
+  /** The address ranges of this group of pods. In a dual-stack network, the list has an IPv4 and an IPv6 range. */
   readonly cidrs: readonly string[];
   /** @internal */
   protected readonly _ranges: readonly Cidr[];

@@ -11,9 +11,10 @@ import type { Simulation } from '../preview/simulation.ts';
 import { whyUnserved } from '../topology/addressing/subnet-selection.ts';
 
 /**
- * One end of a connection. If you pass a construct, the endpoint is all pods of the tiers, SecurityGroups and workloads that
- * the construct contains. A string is the `'namespace/name'` of a workload or pod, or the IP address of a host outside the
- * cluster.
+ * An `Endpoint` is the client or the server of a simulated connection. For a host outside the cluster, pass its IP address.
+ * For a workload or pod, pass `'namespace/name'` or the cdk8s construct that defines it. To test a group of pods, pass a
+ * SecurityGroup or the result of `addTier`. If you pass a parent of several such groups or workloads, such as a whole
+ * `Network`, all their pods are tested.
  */
 export type Endpoint = IConstruct | string;
 

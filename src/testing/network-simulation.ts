@@ -14,23 +14,32 @@ import { simulateHealthy } from './healthy-cluster.ts';
 import { whyOtherSource } from './source-addresses.ts';
 import { blocked, verdictOn } from './verdicts.ts';
 
-/** The options of `assertReaches`, `assertBlocked` and `connection`. */
+/** The test methods `assertReaches`, `assertBlocked` and `connection` accept these options as their last argument. */
 export interface ConnectionOptions {
-  /** Checks only IPv4 or only IPv6. Default: every family that both ends have. */
+  /**
+   * Restricts the test to IPv4 or to IPv6. By default, the connection is tested in every IP family that both the client and the
+   * server have.
+   */
   readonly family?: 'IPv4' | 'IPv6';
 }
 
-/** The options of `assertLeavesWith`. */
+/** Pass these options to `assertLeavesWith`, which tests the source address of pods' outgoing traffic. */
 export interface EgressOptions {
-  /** The address of the host outside, which matters if an Egress has `destinations`. Default: an address on the Internet. */
+  /**
+   * The address of the external host to which the pods connect. Set it if the pods' source address depends on the destination,
+   * as with an Egress object that lists `destinations`. Default: an address on the Internet.
+   */
   readonly to?: string;
 }
 
-/** The result of simulating a connection. */
+/** A `ConnectionResult` says whether a simulated connection is allowed, and why. */
 export interface ConnectionResult {
-  /** Whether every pod of the client reaches every pod of the server. */
+  /** True if every client pod can connect to every server pod. */
   readonly allowed: boolean;
-  /** A readable explanation that names the object which allowed or blocked the connection. Its wording may change. */
+  /**
+   * A readable explanation that names the object which allowed or blocked the connection. The wording may change between
+   * releases.
+   */
   readonly reason: string;
 }
 
@@ -38,8 +47,9 @@ export interface ConnectionResult {
 const internet: Readonly<Record<Family, string>> = { ipv4: '11.22.33.44', ipv6: '2a00:11:22::33' };
 
 /**
- * Simulates the network that the App's current objects would create in a cluster. Pass the App or any of its constructs. This
- * function also runs the checks of `enableChecks`, and throws if they find an error.
+ * `simulate` builds a model of the network that your cdk8s program has defined so far, so that you can test connections
+ * without a cluster. Pass your cdk8s `App` or any construct in it. `simulate` also looks for the same mistakes as
+ * `enableChecks`, and throws if it finds an error.
  */
 export function simulate(scope: IConstruct): NetworkSimulation {
   if (!Construct.isConstruct(scope)) throw new Error(`simulate takes a cdk8s App or chart, but got ${shown(scope)}.`);
@@ -53,9 +63,10 @@ export function simulate(scope: IConstruct): NetworkSimulation {
 }
 
 /**
- * The network of an App in a healthy cluster, as {@link simulate} returns it. A failed assertion throws the `AssertionError` of
- * Node.js. If the outcome of a connection can't be determined without a real cluster, the methods throw an ordinary `Error`. A
- * port that is given as a number means TCP.
+ * {@link simulate} returns a `NetworkSimulation`, whose methods test which connections your manifests would allow. The
+ * simulation assumes that the cluster is healthy. A failed assertion throws the `AssertionError` of Node.js. If only a real
+ * cluster could tell whether a connection works, the methods throw an ordinary `Error`. If you pass a plain number as the
+ * port, the methods test TCP.
  */
 export class NetworkSimulation {
   readonly #model: AppModel;
@@ -81,8 +92,8 @@ export class NetworkSimulation {
   }
 
   /**
-   * Asserts that hosts outside see every pod of `from` with this address. It checks only routes and SNAT. Use `assertReaches` to
-   * check that policies allow the connection.
+   * Asserts that external hosts see `address` as the source address when any pod of `from` connects to them. This assertion
+   * checks only routes and SNAT. Use `assertReaches` to check that policies allow the connection.
    */
   assertLeavesWith(from: Endpoint, address: string, options: EgressOptions = {}): void {
     checkOptions('assertLeavesWith', options, ['to']);
@@ -98,7 +109,10 @@ export class NetworkSimulation {
     }
   }
 
-  /** Makes the same check as `assertReaches`, but returns the result instead of asserting it, for use with the matchers of your own test runner. */
+  /**
+   * Returns whether every pod of `from` can connect to every pod of `to`. Unlike `assertReaches`, this method does not throw if
+   * the connection is blocked, so you can check the result with your own test library.
+   */
   connection(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions = {}): ConnectionResult {
     const verdicts = this.#verdicts(from, to, port, options);
     return verdicts.find(({ allowed }) => !allowed) ?? verdicts[0]!;

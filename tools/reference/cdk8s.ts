@@ -13,8 +13,8 @@ export function cdk8sPage(): readonly string[] {
     'This page lists what the npm package `subnetes` exports for cdk8s. Start with [the guide](../guides/cdk8s.md).',
     ...['patterns', 'testing'].flatMap((module) => [`## subnetes/${module}`, ...exportsOf(module).flatMap(section)]),
     '## subnetes/constructs',
-    'Each kind has a construct, which you create with `new Kind(scope, id, { metadata, spec })`. [The field reference](../../crds/README.md) describes each `spec`. ' +
-      'A field that names another object takes a construct of that kind, or a name. The module also exports the type of every nested object, such as `SubnetEgressProps`.',
+    'Each kind of Subnetes resource has a cdk8s class, which you instantiate with `new Kind(scope, id, { metadata, spec })`. [The field reference](../../crds/README.md) describes each `spec`. ' +
+      'If a field refers to another object, pass either the name of that object or the cdk8s construct that defines it. The module also exports a TypeScript type for every nested object of a `spec`, such as `SubnetEgressProps`.',
     table(
       ['construct', 'description'],
       kinds.map((kind) => [code(nameOf(kind)), commentOf(kind)]),
@@ -84,7 +84,7 @@ function section(node: Declaration): readonly string[] {
     .filter((each, index, all) => index === 0 || nameOf(all[index - 1]!) !== nameOf(each));
   return [
     ...head,
-    ...(base === undefined || base === 'Construct' ? [] : [`It also has the members of ${link(base)}.`]),
+    ...(base === undefined || base === 'Construct' ? [] : [`${code(nameOf(node))} extends ${link(base)}.`]),
     table(
       ['member', 'description'],
       members.map((member) => [code(signatureOf(member)), commentOf(member)]),

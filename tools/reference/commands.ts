@@ -49,7 +49,7 @@ export async function commandsPage(): Promise<readonly string[]> {
     const purpose = plain(command.description()).replace(/^./, (first) => first.toUpperCase());
     return [
       `## ${command.name()}`,
-      `${purpose}.${hasCommon ? ' It takes the [common flags](#common-flags).' : ''}`,
+      `${purpose}.${hasCommon ? ' This command takes the [common flags](#common-flags).' : ''}`,
       fenced('text', `${help.commandUsage(command)}\n${examplesOf(command)}`),
       ...(rows.length === 0 ? [] : [table(['argument or flag', 'meaning'], rows)]),
     ];

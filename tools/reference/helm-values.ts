@@ -8,8 +8,8 @@ export async function helmValuesPage(): Promise<readonly string[]> {
   const blocks = text.replace(/^# Generated .*\n/, '').split('\n\n');
   return [
     '# Helm values',
-    'These are the defaults of [the chart](../install/install.md#helm-kustomize-plain-yaml). `subnetes install -f` takes the same values. ' +
-      'The fields of `networkConfig` are those of [the NetworkConfig](../../crds/reference/network-config.md).',
+    'This page lists the default values of [the Helm chart](../install/install.md#helm-kustomize-plain-yaml). `subnetes install -f` takes the same values. ' +
+      'The value `networkConfig` has the same fields as the spec of [the NetworkConfig resource](../../crds/reference/network-config.md).',
     ...blocks.flatMap((block) => [`## ${Object.keys(parse(block)).join(', ')}`, fenced('yaml', block)]),
   ];
 }

@@ -41,7 +41,7 @@ const byFeature: readonly Row[] = [
     `UDP ${tunnelPorts.VXLAN}, or \`hybridOverlay.port\``,
     'nodes with and without Subnetes',
     'each other',
-    '[the hybrid overlay](../guides/hybrid-overlay.md)',
+    '[the hybrid overlay](../guides/hybrid-overlay.md), which uses VXLAN to reach nodes that do not run OVN',
   ],
   [`UDP ${evpnPort}`, 'nodes that take part in EVPN', "the fabric's VTEPs", '[EVPN](../guides/evpn.md)'],
   [
@@ -57,12 +57,12 @@ const byFeature: readonly Row[] = [
     `TCP ${healthPorts.controller}, ${healthPorts.agent}`,
     nodes,
     'Prometheus',
-    '[metrics](metrics.md) of controller and agent, only with `--metrics-address`',
+    '[metrics](metrics.md) of the controller and the agent, if you installed with `--metrics-address`',
   ],
 ];
 
 const local: readonly Row[] = [
-  [`TCP ${healthPorts.uninstall}`, nodes, 'loopback', 'the uninstallation'],
+  [`TCP ${healthPorts.uninstall}`, nodes, 'loopback', 'health checks of the uninstaller'],
   ['TCP and UDP 9463', nodes, 'the pods on that node', 'DNS for [domain names in policies](../guides/domain-names.md)'],
   [`TCP ${keeperHealthPort}, ${certificatesHealthPort}`, databases, 'loopback', '`ovn-keeper`, `ovn-certificates`'],
   [`UDP ${probePort}`, nodes, 'other nodes, through the tunnels', '[tunnel probes](../operate/tunnel-probes.md)'],
@@ -72,13 +72,13 @@ export function portsPage(): readonly string[] {
   const head = ['port', 'on', 'from', 'for'];
   return [
     '# Ports',
-    '[Requirements](../install/requirements.md#ports) has the commands for ufw and firewalld. Database nodes are all nodes that are eligible to run the OVN databases.',
+    '[Requirements](../install/requirements.md#ports) has the commands that open these ports in ufw and firewalld. In the tables below, "database nodes" means all nodes that are eligible to run the OVN databases.',
     '## Open in every cluster',
     table(head, always),
     '## Open for a feature',
     table(head, byFeature),
     '## Keep free',
-    'These ports need no rule in a firewall, but no other program may listen there.',
+    'The following ports need no firewall rule. Subnetes listens on them, so no other program on the node may use them.',
     table(head, local),
   ];
 }

@@ -17,16 +17,16 @@ export function addConnectCommands({ command, run, timeout }: CommandTools): voi
   withPeer(command('connect', 'connect this cluster with another one, so that their Vpcs can be peered'))
     .option('--name <name>', 'name for this cluster, if it has none yet (default: that of the context)')
     .option('--peer-name <name>', 'name for the other cluster, if it has none yet')
-    .option('--server <url>', "this API server's address for the other cluster (default: that of the kubeconfig)")
-    .option('--peer-server <url>', "the other API server's address for this cluster")
+    .option('--server <url>', 'URL at which the other cluster reaches our API server (default: from the kubeconfig)')
+    .option('--peer-server <url>', "URL at which this cluster reaches the other cluster's API server")
     .addOption(alone('--invite <file>', 'write an invitation for the admin of the other cluster'))
     .addOption(alone('--accept <file>', 'accept an invitation from the admin of the other cluster'))
-    .option('--new-token', 'revoke the tokens and issue new ones')
+    .option('--new-token', 'revoke and replace the API tokens with which the clusters access each other')
     .option('--dry-run', 'print the objects as YAML and change nothing')
     .addOption(timeout('2m'))
     .action(run<ConnectFlags>(async (flags, signal) => (await import('./connect.ts')).connect(flags, signal)));
 
-  withPeer(command('disconnect', 'remove what connect created for another cluster, and revoke its token'))
+  withPeer(command('disconnect', 'undo "subnetes connect", and revoke the API token of the other cluster'))
     .argument('<cluster>', 'name of the other cluster')
     .option('--force', 'disconnect although VpcPeerings name the cluster; their traffic ends')
     .action(async (cluster: string, flags: DisconnectFlags) =>
