@@ -80,7 +80,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['stallsAtOnce'],
     meaning:
-      'The spec breaks a rule that the API server did not check, because its CRD is older or validation was off.',
+      'The spec breaks a validation rule. The API server did not reject it, because the installed CRD is outdated or validation was off.',
     cure: 'Change the field that the message names.',
   },
   {
@@ -91,7 +91,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       'Another BGPPeer selects one of the same nodes with a different localASN, and a node can have only one AS number.',
-    cure: 'Write the same localASN, or select other nodes.',
+    cure: 'Give both BGPPeers the same localASN, or make them select different nodes.',
   },
   {
     reason: 'RouterTaken',
@@ -100,7 +100,7 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'person',
     meaning: 'One of the selected nodes already has a session with the same router, from another BGPPeer.',
-    cure: 'Keep the router in one BGPPeer, or select other nodes.',
+    cure: 'List the router in only one BGPPeer, or make the BGPPeers select different nodes.',
   },
   {
     reason: 'Overlap',
@@ -109,7 +109,7 @@ export const reasonEntries = [
     kinds: ['Vpc', 'VpcPeering', 'Subnet', 'Gateway', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      'A range overlaps one that is already in use in the same Vpc or in another network that the nodes route to.',
+      "One of the object's address ranges overlaps a range that is already in use. That range is in the same Vpc, or in another network that the nodes route to.",
     cure: 'Choose another range, or delete the resource that the message names.',
   },
   {
@@ -119,7 +119,7 @@ export const reasonEntries = [
     kinds: ['VpcPeering'],
     endedBy: 'person',
     meaning: 'Another VpcPeering joins the same two Vpcs.',
-    cure: 'Delete one of the two.',
+    cure: 'Delete one of the two VpcPeerings.',
   },
   {
     reason: 'KeyTaken',
@@ -128,7 +128,7 @@ export const reasonEntries = [
     kinds: ['VpcPeering'],
     endedBy: 'person',
     meaning:
-      'The tunnel ID, which is derived from the names of the Vpcs, equals that of another VpcPeering with the same remote cluster. The reason also appears if that cluster already has the maximum of 64 peerings.',
+      'Two VpcPeerings with the same remote cluster would get the same tunnel ID, which Subnetes derives from the names of the Vpcs. The reason also appears if that cluster already has the maximum of 64 peerings.',
     cure: 'Delete one of the VpcPeerings with that cluster.',
   },
   {
@@ -147,8 +147,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Vpc'],
     endedBy: 'person',
-    meaning: 'Another Vpc has the same nodeAttachment.interface.',
-    cure: 'Write another interface, for example ovn1, and other cidrs if the message says so.',
+    meaning: 'Another Vpc already uses the same name for its interface on the nodes (nodeAttachment.interface).',
+    cure: 'Choose another interface name, for example ovn1. If the message says so, also change nodeAttachment.cidrs.',
   },
   {
     reason: 'DefaultExists',
@@ -156,7 +156,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Subnet'],
     endedBy: 'person',
-    meaning: 'Another Subnet has default: true, and is in another Vpc or has the same priority.',
+    meaning:
+      'Another Subnet also has default: true. Several default Subnets are allowed only if they are in the same Vpc and have different priorities.',
     cure: 'Remove default: true from one of the two Subnets. If they are in the same Vpc, you can give them different priorities instead.',
   },
   {
@@ -175,7 +176,7 @@ export const reasonEntries = [
     kinds: ['IP', 'Gateway', 'NodeNetwork'],
     endedBy: 'person',
     meaning:
-      'Another IP object or Gateway in the Subnet already has the address. For a NodeNetwork, another node has the same tunnel address.',
+      'Another IP object or Gateway in the Subnet already has the address. On a NodeNetwork, this reason means that another node has the same tunnel address.',
     cure: 'Choose another address, or delete the object that the message names.',
   },
   {
@@ -185,7 +186,7 @@ export const reasonEntries = [
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
     meaning:
-      "The requested address is reserved. It is the Subnet's network, broadcast or router address, is in an address pool for other pods, or is needed to connect nodes that do not run Subnetes.",
+      "The requested address is reserved. It may be the Subnet's network, broadcast or router address. It may also belong to an address pool for other pods, or be needed to connect nodes that do not run Subnetes.",
     cure: 'Choose another address.',
   },
   {
@@ -194,7 +195,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
-    meaning: "The address is in the Subnet's excludes.",
+    meaning: "The requested address is listed in the Subnet's spec.excludes, so it is never assigned.",
     cure: "Choose another address, or remove it from the Subnet's spec.excludes.",
   },
   {
@@ -204,7 +205,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning: "The pod's node is not connected to the physical network of the Subnet.",
-    cure: 'Run the pod on a connected node, or connect the node: kubectl describe vprov.',
+    cure: 'Run the pod on a connected node, or connect this node. To see why a node is not connected, run kubectl describe providernetworks.',
   },
   {
     reason: 'ForeignAddress',
@@ -232,7 +233,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['stallsAtOnce'],
     meaning: 'You added spec.addresses to an IP object that already has a different address.',
-    cure: 'Recreate the IP, with the address that the status shows or with the new one.',
+    cure: 'Delete the IP object and create it again. In spec.addresses, write either its current address or the new address that you want.',
   },
   {
     reason: 'MACTaken',
@@ -240,8 +241,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'Another IP or the router of the Subnet has the MAC address.',
-    cure: 'Recreate the IP with another MAC address, or without one.',
+    meaning: "Another IP object, or the Subnet's router, already uses the requested MAC address.",
+    cure: 'Recreate the IP object with another MAC address, or without one.',
   },
   {
     reason: 'TargetTaken',
@@ -250,7 +251,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning: 'Another IP object in the namespace is for the same interface of the same pod or virtual machine.',
-    cure: 'Delete one of the two IPs.',
+    cure: 'Delete one of the two IP objects.',
   },
   {
     reason: 'SubnetExhausted',
@@ -288,7 +289,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning:
-      "The pod's namespace has the label subnetes.io/vpc-class, so its pods wait for the team's own network, but no VpcClaim requests that network.",
+      "The pod's namespace has the label subnetes.io/vpc-class, so its pods must use a network that a VpcClaim requests. No such VpcClaim exists, so the pods wait.",
     cure: 'Create a VpcClaim in the namespace.',
   },
   {
@@ -309,7 +310,7 @@ export const reasonEntries = [
     kinds: ['VpcClaim'],
     endedBy: 'person',
     meaning:
-      'Another network uses a range that spec.allocated requests, or uses the adjacent addresses that are needed to widen a Subnet.',
+      "The VpcClaim requests a range in spec.allocated that another network already uses. The reason also appears if a Subnet can't be widened because another network uses the adjacent addresses.",
     cure: 'Remove spec.allocated, or add a Subnet instead of widening one.',
   },
   {
@@ -358,7 +359,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      'The Vpc lacks a nodeAttachment. A Subnet needs one if it combines egress.mode Distributed with snat: Disabled. The Subnet in hybridOverlay.subnet needs one too, and must also have an IPv4 range.',
+      'The Vpc is not connected to the nodes (it has no nodeAttachment), but one of its Subnets needs that connection. A Subnet needs it if traffic leaves through the nodes without SNAT (egress.mode Distributed with snat: Disabled). The Subnet that the NetworkConfig names in hybridOverlay.subnet needs it too, and must also have an IPv4 range.',
     cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode or hybridOverlay.subnet.',
   },
   {
@@ -369,7 +370,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['hasTunnels'],
     meaning:
-      'The hybrid overlay cannot share UDP port 4789 with EVPN or with VXLAN tunnels between nodes. The feature that you enabled first keeps the port.',
+      'The hybrid overlay connects nodes that do not run Subnetes by VXLAN. It cannot share UDP port 4789 with EVPN or with VXLAN tunnels between nodes. The feature that you enabled first keeps the port.',
     cure: 'Choose another hybridOverlay.port and configure it on the nodes without Subnetes too, or switch off one of the two features.',
   },
   {
@@ -388,7 +389,7 @@ export const reasonEntries = [
     kinds: ['MirrorSession'],
     endedBy: 'person',
     meaning:
-      'Another MirrorSession, or mirroring.nodeMirror of the NetworkConfig, sends its copies to the same interface. Or another MirrorSession copies the same pods to the same destination.',
+      'Another MirrorSession, or mirroring.nodeMirror of the NetworkConfig, sends its copies to the same interface. The reason also appears if another MirrorSession copies the same pods to the same destination.',
     cure: 'Create a session with another interface, for example mirror1, or delete the session that the message names.',
   },
   {
@@ -398,7 +399,7 @@ export const reasonEntries = [
     kinds: ['MirrorSession'],
     endedBy: 'person',
     meaning: 'The pod that receives the copies is itself mirrored.',
-    cure: 'Select other pods, or create a session with another sink.',
+    cure: 'Exclude the receiving pod from the mirrored pods, or create a MirrorSession that sends its copies elsewhere.',
   },
   {
     reason: 'ResolvedRefs',
@@ -414,7 +415,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['mayBeElsewhere'],
     meaning: 'The cluster has no NetworkConfig named default.',
-    cure: 'Create it. kubectl get networkconfigs lists the present ones.',
+    cure: 'Create a NetworkConfig named default. To list the existing NetworkConfigs, run kubectl get networkconfigs.',
   },
   {
     reason: 'RefNotFound',
@@ -432,7 +433,7 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'person',
     meaning:
-      'The nodes do not announce a pool or Subnet from spec.announce, because traffic that routers sent there would not work. The other entries are announced.',
+      'A pool or Subnet in spec.announce is unsuitable for BGP, for example because its pods could not reply from their own addresses. The nodes skip that entry, and announce the other entries.',
     cure: "Change the Subnet's egress as the message says, or remove the entry.",
   },
   {
@@ -469,8 +470,8 @@ export const reasonEntries = [
     status: 'False',
     endedBy: 'person',
     traits: ['mayBeElsewhere'],
-    meaning: 'A referenced object does not permit this namespace.',
-    cure: "Ask the network admin to add the namespace to the Subnet's spec.allowedNamespaces, and for a virtual IP also to spec.virtualIPs.",
+    meaning: 'This object refers to another object, such as a Subnet, that its namespace is not permitted to use.',
+    cure: "Ask the network admin to add the namespace to the Subnet's spec.allowedNamespaces. For a virtual IP, the Subnet's spec.virtualIPs must select the namespace too.",
   },
   {
     reason: 'DeviceNotRequested',
@@ -497,8 +498,8 @@ export const reasonEntries = [
     kinds: ['Vpc'],
     endedBy: 'person',
     meaning:
-      "A Service that the Vpc lists can't be connected. The Service has no ClusterIP, or its endpoints are in the wrong network.",
-    cure: 'List only Services that have a ClusterIP. A Service in clusterServices needs endpoints on nodes or in a Vpc with nodeAttachment. A Service in servicesForNodes needs all its endpoints in this Vpc.',
+      "Subnetes can't make one of the Services in the Vpc's spec reachable. The Service has no ClusterIP, or its endpoints are in the wrong network.",
+    cure: 'List only Services that have a ClusterIP. If you list a Service in clusterServices, its endpoints must be on nodes or in a Vpc that is connected to the nodes (nodeAttachment). If you list it in servicesForNodes, all its endpoints must be in this Vpc.',
   },
   {
     reason: 'ServiceHasEndpoints',
@@ -516,8 +517,9 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Vpc'],
     endedBy: 'person',
-    meaning: 'A Subnet of the Vpc covers the ClusterIP of a Service in clusterServices.',
-    cure: 'Replace the Subnet by one with another range, or remove the entry.',
+    meaning:
+      "The Vpc lists a Service in clusterServices, but that Service's ClusterIP lies inside the range of one of the Vpc's Subnets.",
+    cure: 'Replace the Subnet by one with another range, or remove the Service from clusterServices.',
   },
   {
     reason: 'GatewayOfOtherVpc',
@@ -526,7 +528,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'Egress'],
     endedBy: 'person',
     meaning: 'One of the Gateways that the object lists belongs to a different Vpc.',
-    cure: 'Name Gateways of the Vpc that the message names.',
+    cure: 'List only Gateways that belong to the Vpc named in the message.',
   },
   {
     reason: 'AddressNotOfGateway',
@@ -536,7 +538,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       'The requested source address, from snatAddresses or from the Service in snatService, does not belong to any of the listed Gateways.',
-    cure: 'Write an address that status.addresses of one of the Gateways shows, or list the Gateway that serves the Service.',
+    cure: "In snatAddresses, use an address from status.addresses of a listed Gateway. If you use snatService, list the Gateway that receives that Service's traffic.",
   },
   {
     reason: 'NotExternal',
@@ -544,8 +546,9 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Gateway', 'IP'],
     endedBy: 'person',
-    meaning: 'The Subnet of a Gateway or floating address is not of type External.',
-    cure: 'Recreate it with a Subnet of type External.',
+    meaning:
+      'A Gateway or floating IP needs an address on a physical network, but the Subnet that it names is not of type External.',
+    cure: 'Recreate the Gateway or IP object with a Subnet of type External.',
   },
   {
     reason: 'EgressNone',
@@ -554,7 +557,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning:
-      "A floating IP can't lead to this pod, because the pod's Subnet has egress.mode None, which forbids all traffic with the outside.",
+      "A floating IP can't forward traffic to this pod, because the pod's Subnet has egress.mode None, which forbids all traffic with the outside.",
     cure: 'Choose another target, or ask the network admin for another egress.mode.',
   },
   {
@@ -564,7 +567,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning:
-      "A floating IP can't lead to a pod on a physical network, because the pod's replies go to the physical router instead of the Gateway.",
+      "A floating IP can't forward traffic to a pod on a physical network, because the pod's replies go to the physical router instead of the Gateway.",
     cure: "Use the pod's own address from outside, or choose another target.",
   },
   {
@@ -573,8 +576,9 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'The Vpc of the pod has no Gateway on the External Subnet of the floating address.',
-    cure: 'Ask the network admin to create a Gateway there.',
+    meaning:
+      "A floating IP needs a Gateway that connects the pod's Vpc to the floating IP's Subnet, and no such Gateway exists.",
+    cure: 'Ask the network admin to create a Gateway for that Vpc and Subnet.',
   },
   {
     reason: 'MarkingDenied',
@@ -591,7 +595,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
-    meaning: 'The cluster has no Node of this name.',
+    meaning: 'A NodeNetwork must be named after a Node, and the cluster has no Node with this name.',
     cure: 'Delete the NodeNetwork, or correct its name.',
   },
   {
@@ -600,7 +604,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork'],
     endedBy: 'person',
-    meaning: 'No interface of the node has spec.tunnel.address.',
+    meaning: 'The address in spec.tunnel.address is not configured on any interface of the node.',
     cure: "Write an address of the node, or remove the field to use the Node's InternalIP.",
   },
   {
@@ -652,7 +656,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['needsCure'],
     meaning: "OVN's database does not answer.",
-    cure: "Check that OVN's database servers run and that NetworkConfig default names them.",
+    cure: "Check that OVN's database servers run, and that the NetworkConfig has their addresses.",
   },
   {
     reason: 'Contested',
@@ -704,7 +708,7 @@ export const reasonEntries = [
     kinds: ['VpcPeering'],
     traits: ['withoutEffect'],
     meaning:
-      'One of the two Vpcs shares no addresses with the other, because it has no Subnet, or none within the ranges that the VpcPeering lists.',
+      'One of the two peered Vpcs has no addresses for the other Vpc to reach. It either has no Subnet, or none of its Subnets is within the ranges that the VpcPeering lists.',
     cure: 'Create a Subnet, or change cidrs and peerCidrs.',
   },
   {
@@ -725,7 +729,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'VpcClass', 'VpcClaim'],
     severity: 'risk',
     meaning:
-      'Running pods work, but the Subnet or one of its address pools has no free address. For a VpcClass, no free range is left, so new VpcClaims are not accepted and report this reason too.',
+      'Running pods work, but the Subnet or one of its address pools has no free address. On a VpcClass, this reason means that no free range is left for new Subnets. New VpcClaims are then rejected with the same reason.',
     cure: 'Widen spec.cidrs or create a second Subnet, as the message says, or add ranges to the pool.',
   },
   {
@@ -743,7 +747,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['Subnet', 'VpcClaim'],
     meaning:
-      'The network works, but some pods that it selects started before it existed, and still run in another Vpc. The separate condition PodsElsewhere names these pods.',
+      'The network works, but some of the selected pods still run in another Vpc, because they started before this network existed. The separate condition PodsElsewhere names these pods.',
     cure: 'Recreate the pods that the message names.',
   },
   {
@@ -765,7 +769,7 @@ export const reasonEntries = [
     traits: ['stallsAtOnce'],
     meaning:
       'Some pods started just before this object was created, and so run in the wrong Vpc. Subnetes does not evict these pods. The network works for all other pods.',
-    cure: 'Recreate the pods that the message names. The label subnetes.io/default-subnet: never on their namespace prevents a repetition.',
+    cure: 'Recreate the pods that the message names. To make future pods wait for their own Subnet, give their namespace the label subnetes.io/default-subnet: never.',
   },
   {
     reason: 'PortUp',
@@ -785,7 +789,7 @@ export const reasonEntries = [
     traits: ['portWasUp'],
     meaning:
       'A node that joined the cluster has the same address as this IP object. The IP object keeps the address, so the address is in use twice on the physical network.',
-    cure: 'Give the node another address, or replace the IP.',
+    cure: 'Give the node another address, or recreate the IP object with another address.',
   },
   {
     reason: 'ProbesUnreachable',
@@ -794,8 +798,8 @@ export const reasonEntries = [
     kinds: ['IP'],
     traits: ['portWasUp'],
     meaning:
-      "The pod's interface is connected, but the kubelet's HTTP, TCP and gRPC probes can't reach the pod in its private Vpc.",
-    cure: 'Use exec probes, set spec.nodeAttachment of the Vpc, or see status.privateProbes of the NodeNetwork.',
+      "The pod's interface is connected, but the kubelet's HTTP, TCP and gRPC probes can't reach the pod, because the node has no route into the pod's Vpc.",
+    cure: 'Use exec probes, or connect the nodes to the Vpc with spec.nodeAttachment. To learn what the node lacks for these probes, see status.privateProbes of its NodeNetwork.',
   },
   {
     reason: 'Reserved',
@@ -819,8 +823,8 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['SecurityGroup'],
     meaning:
-      'An egress rule lists ClusterIPs, which never match, because rules see a packet after its destination has been translated to an endpoint.',
-    cure: "Name a group with the Service's pods, or the addresses of its endpoints.",
+      'An egress rule lists the ClusterIP of a Service, which never matches. OVN replaces the ClusterIP with the address of an endpoint before it checks the rules.',
+    cure: "In the rule, name a SecurityGroup that contains the Service's pods, or list the addresses of the Service's endpoints.",
   },
   {
     reason: 'RangeContainsJoinNetwork',
@@ -828,7 +832,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['SecurityGroup'],
     meaning:
-      'A rule matches all addresses of all nodes, only because one of its ranges contains the join network, the internal range that links the nodes to a Vpc.',
+      'A CIDR in one of the rules contains the internal range from which the nodes connect to pods. As a side effect, the rule matches every address of every node.',
     cure: 'Set spec.policyRanges: Exact in the NetworkConfig.',
   },
   {
@@ -846,7 +850,7 @@ export const reasonEntries = [
     kinds: ['NodeNetwork'],
     rank: 140,
     meaning:
-      'Open vSwitch applies a change of spec.hardwareOffload or spec.dpdk when it starts, and has not been restarted since.',
+      'You changed spec.hardwareOffload or spec.dpdk. The change takes effect only when Open vSwitch restarts, which has not happened yet.',
     cure: 'Restart ovs-vswitchd on the node.',
   },
   {
@@ -858,7 +862,7 @@ export const reasonEntries = [
     rank: 150,
     meaning:
       "The node's main routing table has over 20,000 IPv4 or IPv6 routes, so the agent no longer checks whether Subnets overlap these routes.",
-    cure: 'Let the program that writes these routes use another table.',
+    cure: 'Configure the program that creates these routes to put them into another routing table.',
   },
   {
     reason: 'SomeTunnelsBroken',
@@ -867,7 +871,7 @@ export const reasonEntries = [
     kinds: ['NodeNetwork'],
     rank: 130,
     meaning:
-      "The node's test packets through the tunnels to some other nodes get no reply, or only the small test packets do.",
+      'The node tests its tunnels by sending packets to other nodes. Some of these nodes do not reply, or reply only to small packets.',
     cure: 'Check the tunnel port and the MTU on the path to the nodes that the message names.',
   },
   {
@@ -876,7 +880,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['NetworkAttachment'],
     meaning: 'Some selected pods run without the interface, because they are older than the NetworkAttachment.',
-    cure: 'Delete these pods. Their successors get the interface.',
+    cure: 'Delete these pods. The pods that replace them get the interface.',
   },
   {
     reason: 'NotRequested',
@@ -894,14 +898,14 @@ export const reasonEntries = [
     kinds: ['NetworkAttachment'],
     endedBy: 'person',
     meaning: "A selected pod cannot start, because Subnetes has not accepted the IP object for the pod's interface.",
-    cure: 'See the condition of the IP that the message names.',
+    cure: 'See the conditions of the IP object that the message names.',
   },
   {
     reason: 'Established',
     type: 'Ready',
     status: 'True',
     kinds: ['BGPPeer'],
-    meaning: 'All sessions are established.',
+    meaning: 'All BGP sessions are established.',
     cure: '',
   },
   {
@@ -912,7 +916,7 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     meaning:
       "The nodes do not announce a Service's load balancer address, because a node, a router or another part of the cluster uses the same address.",
-    cure: 'Give the Service another address, or narrow the cidr in announce.',
+    cure: "Give the Service another address, or narrow the cidr in the BGPPeer's spec.announce so that it excludes this address.",
   },
   {
     reason: 'SessionsDown',
@@ -920,7 +924,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['BGPPeer'],
     severity: 'risk',
-    meaning: 'Some sessions work, and others have a problem.',
+    meaning: 'Some BGP sessions work, and others have a problem.',
     cure: 'See the message and status.failing.',
   },
   {
@@ -1054,8 +1058,8 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'The pod runs with another address than this IP has.',
-    cure: 'Delete the pod to move it to this address.',
+    meaning: 'The running pod has a different address from the one in this IP object.',
+    cure: 'Delete the pod. When it is recreated, it gets the address of this IP object.',
   },
   {
     reason: 'GatewayNotReady',
@@ -1075,7 +1079,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['needsCure', 'starting'],
     meaning: 'The Service in snatService has no external address yet.',
-    cure: 'See the events of the Service. It needs a LoadBalancerIPPool with the External Subnet of the Gateways.',
+    cure: 'See the events of the Service. The Service needs a LoadBalancerIPPool whose spec.subnet is the Subnet from which the Gateways get their external addresses.',
   },
   {
     reason: 'NoGatewayReady',
@@ -1105,7 +1109,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['fromNodes'],
     meaning:
-      'None of the selected nodes can carry the traffic. A node must be Ready, and its NodeNetwork must not deny Gateways. For a Gateway, the node must also be connected to the ProviderNetwork.',
+      'None of the selected nodes can carry the traffic. A node must be Ready, and its NodeNetwork must not have spec.gateway: Denied. For a Gateway, the node must also be connected to the ProviderNetwork.',
     cure: 'See status.nodes, the NodeNetworks and the ProviderNetwork.',
   },
   {
@@ -1134,8 +1138,9 @@ export const reasonEntries = [
     traits: ['mayBeElsewhere', 'starting'],
     kinds: ['Gateway'],
     endedBy: 'person',
-    meaning: 'No BGPPeer announces the Subnet of this routed Gateway.',
-    cure: 'Add the Subnet to announce of a BGPPeer, or write staticRoutes: true into the ProviderNetwork.',
+    meaning:
+      "Your routers need a route to this Gateway, because its ProviderNetwork has routed: true. But no BGPPeer announces the Subnet that contains the Gateway's addresses.",
+    cure: 'Add that Subnet to spec.announce of a BGPPeer. If your routers use static routes instead, set staticRoutes: true in the ProviderNetwork.',
   },
   {
     reason: 'NoActiveNode',
@@ -1144,7 +1149,7 @@ export const reasonEntries = [
     kinds: ['Gateway'],
     endedBy: 'time',
     traits: ['fromNodes'],
-    meaning: "None of the Gateway's nodes has become its active node yet.",
+    meaning: "None of the Gateway's nodes has started to carry its traffic yet.",
     cure: 'See the NodeNetworks of the nodes that status.nodes names.',
   },
   {
@@ -1154,7 +1159,8 @@ export const reasonEntries = [
     kinds: ['Gateway'],
     endedBy: 'person',
     traits: ['fromNodes'],
-    meaning: 'The eligible nodes have no NIC in the ProviderNetwork, or the NIC has no link.',
+    meaning:
+      "The nodes that could run the Gateway have no NIC on its physical network (the ProviderNetwork), or that NIC's link is down.",
     cure: 'See status.failing of the ProviderNetwork.',
   },
   {
@@ -1165,7 +1171,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['offerUnheard'],
     meaning:
-      "The other cluster's API server does not answer, or its certificate is not trusted. Traffic continues with the last information from that cluster.",
+      "The other cluster's API server does not answer, or its certificate is not trusted. Traffic between the clusters continues, using the settings that were last read from that server.",
     cure: 'Check spec.server, the network path to that server, and ca.crt in the Secret.',
   },
   {
@@ -1176,7 +1182,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['offerUnheard'],
     meaning:
-      "The other cluster's API server refuses the token. Traffic continues with the last information from that cluster.",
+      "The other cluster's API server refuses the token. Traffic between the clusters continues, using the settings that were last read from that server.",
     cure: 'Run subnetes connect again.',
   },
   {
@@ -1187,7 +1193,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['offerUnheard'],
     meaning: 'The cluster at spec.server has a clusterName that differs from the name of this RemoteCluster.',
-    cure: 'Correct spec.server, or create the RemoteCluster again with that name.',
+    cure: "Correct spec.server, or create the RemoteCluster again under the other cluster's clusterName.",
   },
   {
     reason: 'InvalidOffer',
@@ -1216,7 +1222,7 @@ export const reasonEntries = [
     kinds: ['RemoteCluster', 'VpcPeering'],
     endedBy: 'person',
     meaning: 'One cluster enforces encryption and the other one does not, so no packets pass.',
-    cure: 'Switch encryption on in both, or write clearTraffic: Allowed into the RemoteCluster of the one that enforces it.',
+    cure: 'Switch encryption on in both clusters. To accept unencrypted traffic instead, go to the cluster that enforces encryption, and set clearTraffic: Allowed in its RemoteCluster object.',
   },
   {
     reason: 'TunnelAddressTaken',
@@ -1225,7 +1231,7 @@ export const reasonEntries = [
     kinds: ['RemoteCluster', 'VpcPeering'],
     endedBy: 'person',
     meaning:
-      'Subnetes creates no tunnel to a node of the other cluster, because a node of this cluster or of a third cluster has the same address.',
+      'A node of the other cluster has the same address as a node of this cluster or of a third cluster. Subnetes therefore creates no tunnel to it.',
     cure: "In the other cluster, write a unique address into spec.tunnel.externalAddress of that node's NodeNetwork.",
   },
   {
@@ -1236,7 +1242,7 @@ export const reasonEntries = [
     endedBy: 'time',
     meaning:
       'The node that carries the traffic between the clusters (the active border node) gets no BFD replies from the other cluster.',
-    cure: 'Open the UDP port that the message names between the border nodes.',
+    cure: 'Allow UDP traffic between the border nodes of the two clusters. The message names the port.',
   },
   {
     reason: 'NoSession',
@@ -1255,7 +1261,7 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'time',
     meaning: 'The pods of the BGP speaker do not run on the selected nodes.',
-    cure: 'Wait for its pods to start. If this stays: kubectl -n subnetes-system describe daemonset bgp.',
+    cure: "Wait for the BGP speaker's pods to start. If they do not start, run kubectl -n subnetes-system describe daemonset bgp.",
   },
   {
     reason: 'InterfaceNotFound',
@@ -1264,7 +1270,7 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'person',
     meaning:
-      'An entry of spec.routers identifies a router by a NIC or as the default gateway, but the nodes have no such NIC or no default route.',
+      'An entry of spec.routers names a NIC that the nodes do not have. The reason also appears if an entry uses defaultGateway and the nodes have no default route.',
     cure: 'Correct spec.routers, or select other nodes.',
   },
   {
@@ -1282,7 +1288,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['BGPPeer'],
     endedBy: 'person',
-    meaning: "Another program on the nodes has BFD's UDP port, so the sessions run without BFD.",
+    meaning: "Another program on the nodes is using BFD's UDP port, so the BGP sessions run without BFD.",
     cure: 'Stop that program, or write bfd: Disabled.',
   },
   {
@@ -1301,7 +1307,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['MirrorSession'],
     meaning: 'The session has expired, and nothing is copied.',
-    cure: 'Raise expiresAfterSeconds to go on, or delete it.',
+    cure: 'To resume mirroring, raise spec.expiresAfterSeconds. Otherwise delete the MirrorSession.',
   },
   {
     reason: 'SinkDown',
@@ -1320,7 +1326,7 @@ export const reasonEntries = [
     kinds: ['MirrorSession', 'NetworkConfig'],
     endedBy: 'person',
     meaning: 'A node needs more mirrors than Open vSwitch supports: 32 on a bridge.',
-    cure: 'Delete other sessions with pods on the node that the message names, or select fewer pods.',
+    cure: 'The message names the node. Delete other MirrorSessions that mirror pods on that node, or select fewer pods.',
   },
   {
     reason: 'OpenVSwitchDown',
@@ -1352,7 +1358,7 @@ export const reasonEntries = [
     endedBy: 'time',
     rank: 40,
     meaning: "The node's interface in a Vpc is missing or down, or the Vpc's router does not answer on it.",
-    cure: "See the agent's log on the node, and whether ovn-controller runs there.",
+    cure: "Read the agent's log on the node, and check that ovn-controller runs there.",
   },
   {
     reason: 'EgressDown',
@@ -1398,7 +1404,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['needsCure'],
     meaning: 'Encryption is being switched on or off, and some traffic between nodes may be unencrypted.',
-    cure: 'If it lasts, check the nodes that the message names, and that UDP 51880 and 51881 are open between them.',
+    cure: 'If this state lasts, check the nodes that the message names. UDP ports 51880 and 51881 must be open between them.',
   },
   {
     reason: 'ForeignDevice',
@@ -1419,7 +1425,7 @@ export const reasonEntries = [
     kinds: ['NetworkConfig'],
     severity: 'risk',
     meaning:
-      'The hybrid overlay could not connect some nodes or VXLAN endpoints, or could not apply their latest settings. All other nodes and endpoints work.',
+      'The hybrid overlay, which uses VXLAN to reach hosts that do not run Subnetes, could not connect some nodes or VXLAN endpoints, or could not apply their latest settings. All other nodes and endpoints work.',
     cure: 'Follow the messages in status.hybridOverlay.omitted.',
   },
   {
@@ -1441,7 +1447,7 @@ export const reasonEntries = [
     rank: 20,
     traits: ['needsCure', 'refusesPods'],
     meaning: 'Encryption is enforced, and the node cannot encrypt. It gets no pods and no Gateway.',
-    cure: "Give the node the module wireguard and the kernel's datapath without hardware offload, or remove it from the cluster.",
+    cure: 'Make sure that the node has the kernel module wireguard, and that Open vSwitch uses the kernel datapath without hardware offload. Otherwise remove the node from the cluster.',
   },
   {
     reason: 'TunnelsBroken',
@@ -1451,7 +1457,8 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 120,
     traits: ['hasTunnels'],
-    meaning: "The node's full-size test packets through the tunnels get no reply from any of the nodes that it tests.",
+    meaning:
+      'The node tests its tunnels by sending packets of the full MTU to other nodes, and none of these nodes replies.',
     cure: 'Open the tunnel port between the nodes, or correct the MTU, as the message says.',
   },
   {
@@ -1462,7 +1469,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       'Another Subnet has the same EVPN VNI. The pods work, but this Subnet is not connected to the EVPN fabric.',
-    cure: 'Choose another VNI, or remove evpn from one of the two.',
+    cure: 'Choose another VNI, or remove evpn from one of the two Subnets.',
   },
   {
     reason: 'DPDKPending',
@@ -1482,7 +1489,7 @@ export const reasonEntries = [
     kinds: ['NodeNetwork'],
     endedBy: 'person',
     rank: 70,
-    meaning: 'The node, or the pod of openvswitch-dpdk, has too few huge pages for spec.dpdk.',
+    meaning: 'DPDK needs more huge pages than are available on the node or in its openvswitch-dpdk pod.',
     cure: 'Reserve huge pages on the node and restart its kubelet, or lower spec.dpdk.memoryGiB.',
   },
   {
@@ -1503,7 +1510,7 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 70,
     meaning:
-      'The node cannot use DPDK as spec.dpdk asks, because of its Open vSwitch, its CPUs, its uplinks or encryption.',
+      "The node cannot apply spec.dpdk. The obstacle can be the installed Open vSwitch, the node's CPUs, its connections to physical networks, or encryption between nodes.",
     cure: 'Do what the message says, or remove spec.dpdk.',
   },
   {
@@ -1537,7 +1544,7 @@ export const reasonEntries = [
     kinds: ['NodeNetwork', 'Gateway', 'BGPPeer', 'VpcPeering', 'Subnet', 'Egress', 'IP'],
     endedBy: 'time',
     meaning: 'A Node or its agent is not ready, so the last report of that agent may be outdated.',
-    cure: "See that Node and its agent's pod.",
+    cure: "Check the state of the Node, and of the Subnetes agent's pod on that Node.",
   },
 ] as const satisfies readonly ReasonEntry[];
 
