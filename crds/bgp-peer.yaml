@@ -142,7 +142,7 @@ spec:
                       message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                 routers:
                   type: array
-                  description: The routers with which each of the nodes has a session.
+                  description: The routers with which each selected node opens a BGP session.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -170,7 +170,7 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       defaultGateway:
                         type: string
-                        description: Makes each node open a session with its own default gateway of this address family.
+                        description: Makes each node open a BGP session with its own default gateway. The value chooses between the node's IPv4 and IPv6 default gateway.
                         enum:
                           - IPv4
                           - IPv6
@@ -206,21 +206,21 @@ spec:
                       message: "names a router twice: remove one of the entries"
                 passwordKey:
                   type: string
-                  description: The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
+                  description: The name of a key in the Secret bgp-passwords, in the namespace subnetes-system. The key's value is the TCP MD5 password of the BGP sessions. By default, the sessions have no password.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[-._A-Za-z0-9]+$')
                       message: "is not a key of a Secret: write letters, digits, dots, dashes and underscores, for example rack-1, and put the password into the Secret bgp-passwords"
                 bfd:
                   type: string
-                  description: Whether BFD watches the sessions, with the timers in spec.bfd of the NetworkConfig.
+                  description: Whether the nodes use BFD to detect that a router has failed. The BFD timers come from spec.bfd of the NetworkConfig.
                   default: Disabled
                   enum:
                     - Enabled
                     - Disabled
                 holdSeconds:
                   type: integer
-                  description: The time without a message after which a session ends, in seconds.
+                  description: The BGP hold time. A node closes a session if it receives no message from the router for this many seconds.
                   default: 30
                   minimum: 3
                   maximum: 3600
@@ -250,7 +250,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       cidr:
                         type: string
-                        description: Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
+                        description: An address range from which another controller, such as MetalLB, assigns addresses to LoadBalancer Services. The nodes announce the assigned addresses.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -262,7 +262,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       hostRoutes:
                         type: boolean
-                        description: Each node also announces the addresses of its own pods in the Subnet.
+                        description: Makes each node announce a host route for each of its own pods in the announced Subnet, in addition to the Subnet's ranges.
                       communities:
                         type: array
                         description: The BGP communities that the nodes attach to the routes of this entry.
@@ -304,7 +304,7 @@ spec:
                   maximum: 10000000
                 learnExactly:
                   type: array
-                  description: The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
+                  description: The nodes accept a BGP route if its prefix equals one of these networks exactly. For example, 0.0.0.0/0 here accepts only the default route. The nodes also accept the routes that spec.learn permits.
                   maxItems: 32
                   items:
                     type: string
@@ -399,7 +399,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -451,7 +451,7 @@ spec:
                         maxLength: 63
                       lastResort:
                         type: boolean
-                        description: True if the node's Subnetes agent is down, and the node's BGP speaker therefore lowers the preference of its routes so that routers choose other nodes.
+                        description: True if the node's Subnetes agent is down. The node's BGP speaker then lowers the preference of its routes, so that routers choose other nodes.
                     required:
                       - node
                       - router
@@ -483,7 +483,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: Which nodes announce these ranges. With Nodes, all nodes that the BGPPeer selects do. With Gateways, only the active node of a routed Gateway does.
+                        description: Which nodes announce the ranges of the pool or Subnet. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
                         enum:
                           - Nodes
                           - Gateways
@@ -494,7 +494,7 @@ spec:
                         maximum: 16777215
                       gateways:
                         type: array
-                        description: The routed Gateways through which the pods of the announced Subnet reach the outside.
+                        description: "The Gateways that carry the outgoing traffic of the announced Subnet. The list has only Gateways that forward through their node's routing table (routed: true in the ProviderNetwork)."
                         maxItems: 8
                         items:
                           type: string

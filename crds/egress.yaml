@@ -71,7 +71,7 @@ spec:
               properties:
                 namespaceSelector:
                   type: object
-                  description: Selects namespaces; an empty selector selects all.
+                  description: Selects the namespaces to whose pods this Egress applies. An empty selector selects all namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -131,7 +131,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Selects pods in these namespaces. The default is all pods.
+                  description: Selects pods within the namespaces that namespaceSelector matches. The default is all pods of these namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -191,7 +191,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: "The order among Egresses that select the same pod: the smallest number wins."
+                  description: If several Egresses select the same pod, the Egress with the smallest priority takes precedence.
                   default: 500
                   minimum: 0
                   maximum: 1000
@@ -215,7 +215,7 @@ spec:
                   x-kubernetes-list-type: set
                 gateways:
                   type: array
-                  description: The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
+                  description: The Gateways that carry the outgoing traffic of the selected pods. The Gateways must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic uses the ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
                   minItems: 1
                   maxItems: 4
                   items:
@@ -236,7 +236,7 @@ spec:
                     - Disabled
                 snatService:
                   type: object
-                  description: A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
+                  description: Names a LoadBalancer Service. The pods' outgoing traffic uses that Service's external addresses as its source addresses. If the Service's addresses change, the source addresses change with them. The Service must receive its traffic through one of the Gateways in spec.gateways.
                   properties:
                     namespace:
                       type: string
@@ -259,7 +259,7 @@ spec:
                     - name
                 snatAddresses:
                   type: array
-                  description: The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
+                  description: The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Choose them from spec.external.addresses of the listed Gateways. The default is the first address of each Gateway.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -351,7 +351,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -382,11 +382,11 @@ spec:
                   properties:
                     selected:
                       type: integer
-                      description: The number of running pods in the Vpc that this Egress selects.
+                      description: The number of running pods that this Egress selects. Only pods in the same Vpc as its Gateways count.
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods for which another setting overrides this Egress, such as an Egress with a smaller priority.
+                      description: The number of selected pods for which this Egress is overridden, for example by another Egress with a smaller priority number.
                       minimum: 0
               default:
                 conditions:

@@ -63,7 +63,7 @@ spec:
               properties:
                 protocol:
                   type: string
-                  description: "The protocol that the collectors understand: IPFIX and NetFlow (version 5, IPv4 only) send flows, sFlow sends the first bytes of packets."
+                  description: The protocol that the collectors understand. IPFIX and NetFlow send flow records, and sFlow sends the first bytes of packets. NetFlow means version 5, which covers only IPv4.
                   enum:
                     - IPFIX
                     - sFlow
@@ -160,13 +160,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
+                  description: What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop. Each such record identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
+                  description: Exports only the traffic of pods in these Vpcs. If spec.content is Traffic, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -180,12 +180,12 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: "The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic."
+                  description: "The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
                   type: integer
-                  description: How often a flow that continues is reported again, in seconds. The default is 60.
+                  description: The interval at which a node reports a long-running flow again, in seconds. The default is 60.
                   minimum: 1
                   maximum: 4200
               required:

@@ -88,11 +88,11 @@ spec:
                   maximum: 1000
                 external:
                   type: object
-                  description: "How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address."
+                  description: How the Gateway connects to external networks. It either has its own addresses on a physical network, or uses the address of the node that it currently runs on.
                   properties:
                     subnet:
                       type: string
-                      description: The External Subnet from which the Gateway gets its addresses.
+                      description: The Subnet from which the Gateway gets its addresses. It must have the type External, which describes a physical network.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -102,7 +102,7 @@ spec:
                           message: "can't be changed: create another Gateway on the other Subnet"
                     addresses:
                       type: array
-                      description: The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
+                      description: The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you list no address for one of the ranges of external.subnet, Subnetes allocates a free address from that range.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -123,7 +123,7 @@ spec:
                           message: "holds an address twice: write each once"
                     nextHops:
                       type: array
-                      description: The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
+                      description: The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the router addresses (spec.gateways) of the Subnet that external.subnet names.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -148,7 +148,7 @@ spec:
                         - Disabled
                     nodeAddress:
                       type: boolean
-                      description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+                      description: If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
                   x-kubernetes-validations:
                     - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                       message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
@@ -160,14 +160,14 @@ spec:
                       message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
-                  description: Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway.
+                  description: Which node performs the NAT between a floating IP and a pod's own address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs it, if that node has a NIC that is reserved for the Gateway's physical network. The NAT always stays on the Gateway's node for virtual machines. It also stays there for the endpoints of a LoadBalancer Service whose traffic enters through this Gateway.
                   default: Centralized
                   enum:
                     - Centralized
                     - Distributed
                 placement:
                   type: object
-                  description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+                  description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                   default:
                     replicas: 2
                   properties:
@@ -255,13 +255,13 @@ spec:
                           message: "holds a node twice: write each once"
                     failback:
                       type: string
-                      description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+                      description: Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
                       enum:
                         - Always
                         - Never
                 qos:
                   type: object
-                  description: Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
+                  description: Rate limits for the total traffic through the Gateway, including the traffic of floating IPs and LoadBalancer Services. The default is no limit.
                   properties:
                     ingress:
                       type: object
@@ -380,14 +380,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: The Gateway's external addresses, beginning with the default addresses for SNAT. With external.nodeAddress, these are the InternalIPs of the active node.
+                  description: The Gateway's external addresses. The addresses that SNAT uses by default come first. If spec.external.nodeAddress is true, the list has the InternalIPs of the node that currently runs the Gateway.
                   maxItems: 8
                   items:
                     type: string
@@ -413,7 +413,7 @@ spec:
                   minimum: 0
                 nodes:
                   type: array
-                  description: The Gateway's active and standby nodes, and the selected nodes that are unable to run the Gateway.
+                  description: The Gateway's active node and its standby nodes. The list also shows nodes that match spec.placement but are unable to run the Gateway.
                   maxItems: 16
                   items:
                     type: object

@@ -45,7 +45,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it.
+          description: An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace asks for a packet's path, subnetes northbound for an object's rows in OVN's database, and subnetes flows for new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it.
           properties:
             apiVersion:
               type: string
@@ -61,7 +61,7 @@ spec:
               properties:
                 packet:
                   type: object
-                  description: The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
+                  description: The packet to trace. It is treated as the first packet of a new connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
                   properties:
                     pod:
                       type: string
@@ -180,7 +180,7 @@ spec:
                       message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object
-                  description: The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
+                  description: Names a Kubernetes object, for which the controller returns the corresponding rows of OVN's northbound database. The object must be in the same namespace as this Inspection, unless the Inspection is in subnetes-system.
                   properties:
                     kind:
                       type: string
@@ -274,7 +274,7 @@ spec:
                   maxLength: 1024
                 verdict:
                   type: string
-                  description: What happens to the traced packet. Left means that the packet leaves the cluster's network.
+                  description: What happens to the traced packet. The value Left means that the packet leaves the cluster's network.
                   enum:
                     - Delivered
                     - Left
@@ -282,7 +282,7 @@ spec:
                     - Rejected
                 decidedBy:
                   type: array
-                  description: The objects, such as policies, that allowed or dropped the traced packet, at most 16. An object appears without its name if users of the Inspection's namespace may not see it.
+                  description: The objects, such as policies, that allowed or dropped the traced packet, at most 16. If users in this Inspection's namespace are not permitted to see an object, its name is omitted.
                   maxItems: 16
                   items:
                     type: object
@@ -317,7 +317,7 @@ spec:
                         maxLength: 512
                       kind:
                         type: string
-                        description: "The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace may not see the object."
+                        description: "The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace are not permitted to see the object."
                         maxLength: 63
                       name:
                         type: string
@@ -341,7 +341,7 @@ spec:
                       maxLength: 32
                     interruptions:
                       type: integer
-                      description: How many gaps the log of connections may have, because the controller, an agent or Open vSwitch restarted.
+                      description: How often the logging of connections was interrupted by a restart of the controller, a node's agent or Open vSwitch. Each interruption may have left a gap in the log.
                       format: int64
                       minimum: 0
                     silent:

@@ -85,7 +85,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod.
+          description: The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to give a pod a static address or to reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod.
           properties:
             apiVersion:
               type: string
@@ -121,14 +121,14 @@ spec:
                       message: "can't be changed: create another IP for the other interface"
                 floating:
                   type: boolean
-                  description: Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
+                  description: "Makes this object a floating IP: an address on a physical network (a Subnet of type External) at which external hosts reach the pod in spec.target. A Gateway performs one-to-one NAT between the floating IP and the pod's own address."
                 virtual:
                   type: object
-                  description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
+                  description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
                   properties:
                     podSelector:
                       type: object
-                      description: The pods of this namespace that may take the addresses, on their interfaces in this Subnet; {} selects all.
+                      description: Selects the pods of this namespace that may hold the virtual IP. A pod can hold it only on an interface in the virtual IP's Subnet. An empty selector ({}) selects all pods.
                       properties:
                         matchLabels:
                           type: object
@@ -190,7 +190,7 @@ spec:
                     - podSelector
                 addresses:
                   type: array
-                  description: The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
+                  description: The requested addresses, at most one for IPv4 and one for IPv6. If you list no address for one of the Subnet's ranges, the controller allocates a free address from that range.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -221,11 +221,11 @@ spec:
                       message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
                 target:
                   type: object
-                  description: The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
+                  description: The pod or virtual machine that gets the addresses. If you omit the target, the addresses are reserved, and no pod gets them.
                   properties:
                     kind:
                       type: string
-                      description: The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
+                      description: The kind of object that gets the addresses. To forward a floating IP (an external address) to a virtual IP that moves between pods, write the kind IP and name the virtual IP's object. Only the controller may use the kinds Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -251,7 +251,7 @@ spec:
                     - name
                 reclaimPolicy:
                   type: string
-                  description: "What happens after the pod is deleted: Retain keeps this object for the next pod of that name, Delete deletes it."
+                  description: What happens to this IP object when its pod is deleted. With Retain, the object stays, and the next pod with the same name gets its addresses. With Delete, the controller deletes the object.
                   default: Retain
                   enum:
                     - Retain
@@ -270,11 +270,11 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
+                      description: The name of the NetworkAttachment that configured this interface of the pod.
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
+                      description: The pod's additional interfaces, which Subnetes creates at the same time as eth0. Each interface has its own IP object, and only the IP object for eth0 has this list.
                       maxItems: 8
                       items:
                         type: string
@@ -330,7 +330,7 @@ spec:
                       properties:
                         resource:
                           type: string
-                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -341,7 +341,7 @@ spec:
                           properties:
                             volume:
                               type: string
-                              description: The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+                              description: The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -496,7 +496,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -527,7 +527,7 @@ spec:
                   maxLength: 64
                 pod:
                   type: string
-                  description: The pod that runs the virtual machine; absent for other targets.
+                  description: If the addresses belong to a virtual machine, this field names the pod that runs the machine. Otherwise the field is absent.
                   maxLength: 253
                 migration:
                   type: object
@@ -550,15 +550,15 @@ spec:
                   maxLength: 317
                 gateway:
                   type: string
-                  description: For a floating IP or a LoadBalancer address, the Gateway that receives the address's traffic. In the IP object of a pod that has a floating IP, the Gateway through which the pod's replies leave.
+                  description: If this object is a floating IP or a LoadBalancer address, the field names the Gateway that receives traffic to that address. If this object is a pod's own address and the pod also has a floating IP, the field names the Gateway through which the pod's replies leave.
                   maxLength: 63
                 vpc:
                   type: string
-                  description: For a floating IP, the Vpc of the target pod.
+                  description: If this object is a floating IP, the field names the Vpc of the pod that receives its traffic.
                   maxLength: 63
                 holders:
                   type: array
-                  description: For a virtual IP, the pod that most recently claimed each address by ARP or neighbour discovery. An address that no selected pod holds is not listed.
+                  description: If this object is a virtual IP, the field shows which pod holds each of its addresses. The holder is the pod that most recently claimed the address by ARP or neighbour discovery. An address is not listed while none of the permitted pods holds it.
                   maxItems: 2
                   items:
                     type: object
@@ -570,7 +570,7 @@ spec:
                         maxLength: 39
                       pod:
                         type: string
-                        description: The pod that holds the address, or the pod of the virtual machine that holds it.
+                        description: The pod that currently holds the virtual IP. If a virtual machine holds it, this is the pod that runs the machine.
                         maxLength: 253
                       node:
                         type: string
@@ -583,7 +583,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 translatedOn:
                   type: string
-                  description: The node of the target pod, if that node performs the NAT for this floating IP instead of the Gateway's active node.
+                  description: The node that performs the NAT for this floating IP. The field is present only if the NAT happens on the target pod's own node instead of the Gateway's node.
                   maxLength: 253
                 egresses:
                   type: array
@@ -609,11 +609,11 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
+                      description: The name of the NetworkAttachment that configured this interface of the pod.
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
+                      description: The pod's additional interfaces, which Subnetes creates at the same time as eth0. Each interface has its own IP object, and only the IP object for eth0 has this list.
                       maxItems: 8
                       items:
                         type: string
@@ -669,7 +669,7 @@ spec:
                       properties:
                         resource:
                           type: string
-                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -680,7 +680,7 @@ spec:
                           properties:
                             volume:
                               type: string
-                              description: The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+                              description: The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')

@@ -47,7 +47,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes.
+          description: A pool of external addresses for Services of type LoadBalancer. The addresses can come from a physical network (a Subnet of type External), and a Gateway then receives their traffic. They can also come from ranges that your routers route to the nodes.
           properties:
             apiVersion:
               type: string
@@ -63,7 +63,7 @@ spec:
               properties:
                 subnet:
                   type: string
-                  description: The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
+                  description: The External Subnet (physical network) from which Services get their addresses. A Gateway receives the traffic to these addresses, so the Service's Vpc needs a Gateway that is connected to this Subnet.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -234,7 +234,7 @@ spec:
                   description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
+                  description: Quotas for each namespace. They apply to a pool that lists its addresses in spec.cidrs or spec.ranges. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer
@@ -314,7 +314,7 @@ spec:
                   minimum: -1
                 ipv4:
                   type: object
-                  description: How many addresses of one family there are, as decimal text.
+                  description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                   properties:
                     total:
                       type: string
@@ -337,7 +337,7 @@ spec:
                       maxLength: 39
                 ipv6:
                   type: object
-                  description: How many addresses of one family there are, as decimal text.
+                  description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                   properties:
                     total:
                       type: string

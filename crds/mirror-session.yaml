@@ -54,7 +54,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time.
+          description: A MirrorSession copies the traffic of selected pods in its namespace for a limited time. It sends the copies to another pod, to an interface of the node, or to a remote collector.
           properties:
             apiVersion:
               type: string
@@ -288,7 +288,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -329,7 +329,7 @@ spec:
                     - OpenVSwitch
                 relay:
                   type: object
-                  description: The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
+                  description: The VXLAN tunnel that carries mirrored packets between nodes, if the mirrored pods and the pod that receives the copies run on different nodes.
                   properties:
                     node:
                       type: string
@@ -341,7 +341,7 @@ spec:
                       maxLength: 39
                     key:
                       type: integer
-                      description: The VXLAN network identifier of the copies.
+                      description: The VXLAN network identifier of the tunnel that carries mirrored packets between nodes.
                       minimum: 1
                       maximum: 16777215
                   required:

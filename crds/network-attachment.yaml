@@ -56,7 +56,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0.
+          description: A NetworkAttachment gives selected pods in its namespace an additional network interface. It can also back the pods' primary interface (eth0) with a device such as an SR-IOV virtual function.
           properties:
             apiVersion:
               type: string
@@ -155,14 +155,14 @@ spec:
                   maximum: 1000
                 provision:
                   type: string
-                  description: When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose.
+                  description: When a pod gets the additional interface. With the value WithPod, every selected pod gets the interface when it starts. With OnRequest, a pod must request the interface through Multus. For these requests, the controller creates a NetworkAttachmentDefinition with the same name as this object.
                   default: WithPod
                   enum:
                     - WithPod
                     - OnRequest
                 routes:
                   type: array
-                  description: Destinations that the pod reaches through this interface, besides its Subnet.
+                  description: Additional destinations that the pod routes through this interface. The interface's own Subnet needs no entry.
                   minItems: 1
                   maxItems: 32
                   items:
@@ -205,7 +205,7 @@ spec:
                       message: "has a destination twice: write each destination once"
                 services:
                   type: array
-                  description: Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
+                  description: Services that should send their traffic to the pods' additional interface instead of eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
                   maxItems: 16
                   items:
                     type: string
@@ -222,7 +222,7 @@ spec:
                   properties:
                     resource:
                       type: string
-                      description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+                      description: Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
                       maxLength: 317
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -233,7 +233,7 @@ spec:
                       properties:
                         volume:
                           type: string
-                          description: The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+                          description: The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -323,7 +323,7 @@ spec:
                   minimum: -1
                 editedAt:
                   type: string
-                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so still have the previous settings.
                   format: date-time
                 pods:
                   type: object
@@ -339,7 +339,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods that get an interface of this name from another NetworkAttachment instead.
+                      description: The number of selected pods for which another NetworkAttachment takes precedence, because it defines an interface with the same name.
                       minimum: 0
               default:
                 conditions:

@@ -34,7 +34,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows.
+          description: An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, for example while someone runs the command subnetes flows.
           properties:
             apiVersion:
               type: string
@@ -55,7 +55,7 @@ spec:
                   maximum: 10000000
                 newestReader:
                   type: string
-                  description: Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
+                  description: Each run of the command subnetes flows creates an Inspection object, and this field has the uid of the newest one. When the uid changes, the node's agent reports the connections that are already open, so that the new run sees them too.
                   maxLength: 64
               required:
                 - intervalMilliseconds
@@ -119,7 +119,7 @@ spec:
                   minimum: -1
                 listening:
                   type: boolean
-                  description: Whether the agent is receiving the first packets of new connections from Open vSwitch.
+                  description: Whether Open vSwitch is passing the first packet of each new connection to the node's agent, which logs the connection.
                 interruptions:
                   type: integer
                   description: How often the logging of connections was interrupted, because the agent or Open vSwitch restarted.
@@ -127,7 +127,7 @@ spec:
                   minimum: 0
                 total:
                   type: integer
-                  description: The number of logged packets so far, each of which begins a connection. It includes the packets that rate limits kept out of the reports.
+                  description: The number of new connections that the node has seen so far, counted by their first packets. It includes connections that the node did not report because of rate limits.
                   minimum: 0
                 batch:
                   type: string

@@ -31,7 +31,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names.
+          description: An internal object for policies that allow domain names. When a pod resolves such a name, the agent on the pod's node records the returned addresses in this object.
           properties:
             apiVersion:
               type: string
@@ -47,7 +47,7 @@ spec:
               properties:
                 names:
                   type: object
-                  description: The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
+                  description: The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The field is absent while the agent is not forwarding the pods' DNS queries.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -60,7 +60,7 @@ spec:
                     x-kubernetes-list-type: atomic
                 expired:
                   type: object
-                  description: The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
+                  description: The IP addresses that a policy allowed because of a DNS response, and whose time limit has passed. They are grouped by domain name. Open connections to these addresses continue, but new connections are denied.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -131,7 +131,7 @@ spec:
                   minimum: -1
                 revision:
                   type: integer
-                  description: The revision of OVN's northbound database (NB_Global.nb_cfg) in which the learned addresses are allowed. The agent delays a DNS response until its node has applied this revision.
+                  description: The revision of OVN's northbound database (NB_Global.nb_cfg) that allows traffic to the addresses from the recorded DNS responses. The node's agent holds back a DNS response until the node has applied this revision, so that the pod's first connection is not dropped.
                   minimum: 0
               default:
                 conditions: []

@@ -173,7 +173,7 @@ spec:
                     - Disabled
                 dpdk:
                   type: object
-                  description: Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
+                  description: Makes this node forward packets with DPDK. This works only if the node runs the Open vSwitch that Subnetes installs. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
                   properties:
                     cores:
                       type: array
@@ -187,7 +187,7 @@ spec:
                       x-kubernetes-list-type: set
                     memoryGiB:
                       type: integer
-                      description: The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
+                      description: The memory for DPDK's packet buffers, in GiB per NUMA node. Only NUMA nodes that contain a CPU from dpdk.cores get this memory. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
                       minimum: 1
                       maximum: 1024
                     maxSleepMicroseconds:
@@ -208,7 +208,7 @@ spec:
                               message: "is not a PCI address: write it as lspci -D prints it, for example 0000:3b:00.0"
                         interface:
                           type: string
-                          description: An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+                          description: A Linux interface for DPDK to use if the node has no NIC that DPDK can drive directly. DPDK then reads the packets through the kernel. The interface must have no IP addresses.
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
@@ -225,7 +225,7 @@ spec:
                           maximum: 9702
                         queues:
                           type: integer
-                          description: The number of receive queues, which the cores share among them. The default is 1.
+                          description: The number of the NIC's receive queues. The queues are divided among the CPUs in dpdk.cores. The default is 1.
                           minimum: 1
                           maximum: 64
                       required:
@@ -379,7 +379,7 @@ spec:
                       minimum: 0
                     stalled:
                       type: string
-                      description: During a key rotation, a Ready node with whose new key this node has failed to complete a WireGuard handshake for 20 seconds.
+                      description: Names another Ready node that is holding up a key rotation. This node has tried for 20 seconds to complete a WireGuard handshake with that node's new key, without success.
                       maxLength: 253
                     problem:
                       type: string
@@ -412,7 +412,7 @@ spec:
                     - vni
                 awaitsTunnels:
                   type: boolean
-                  description: True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Such a node has no unencrypted traffic to preserve, so a new cluster can enforce encryption from the start.
+                  description: True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Enforcing encryption cannot interrupt any traffic on such a node, so a new cluster can enforce encryption from the start.
                 versions:
                   type: object
                   description: The versions of the network software on the node.
@@ -468,15 +468,15 @@ spec:
                       maxLength: 64
                 serviceLink:
                   type: integer
-                  description: An internal number that the controller assigns to the node once. Subnetes derives from it the source addresses with which the node connects to Services in private Vpcs, such as those in a Vpc's servicesForNodes.
+                  description: An internal number that the controller assigns to the node once. Subnetes derives source addresses for the node from this number. The node uses these addresses to reach Services in Vpcs that it otherwise has no route into, such as the Services in a Vpc's spec.servicesForNodes.
                   minimum: 0
                   maximum: 8188
                 bandwidthPlugin:
                   type: boolean
-                  description: True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
+                  description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
                 privateProbes:
                   type: string
-                  description: Whether the kubelet's probes can reach pods in private Vpcs (Vpcs without nodeAttachment). Any value other than Supported names what the node lacks. The field is absent while no such pod on the node has probes.
+                  description: Whether the kubelet's probes can reach pods in Vpcs that the node has no route into (Vpcs without nodeAttachment). If the probes can reach them, the value is Supported. Any other value names the feature that the node lacks. The field is absent while no such pod on the node has probes.
                   enum:
                     - Supported
                     - KubeletNotFound
@@ -570,7 +570,7 @@ spec:
                             description: True while the node has an unencrypted tunnel for this peering.
                           settled:
                             type: boolean
-                            description: True once the node's connectivity to the other cluster has been stable for five seconds, whether it is up or down.
+                            description: True once the node's connection to the other cluster has stayed up, or stayed down, for five seconds.
                         required:
                           - name
                           - reached
@@ -609,7 +609,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 dnsCacheAddresses:
                   type: array
-                  description: The addresses on which NodeLocal DNSCache listens on this node. Policies with domain names report a cache that does not listen on the ClusterIP of cluster DNS.
+                  description: The addresses on which NodeLocal DNSCache listens on this node. If the ClusterIP of cluster DNS is not among them, Subnetes cannot see the cache's DNS responses. Policies that allow domain names need these responses, so they then report the problem.
                   maxItems: 8
                   items:
                     type: string
@@ -618,7 +618,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 hostNetworks:
                   type: array
-                  description: The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
+                  description: The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), its Subnets must not overlap them. Agents of older releases do not report this field.
                   maxItems: 128
                   items:
                     type: object
@@ -626,7 +626,7 @@ spec:
                     properties:
                       cidr:
                         type: string
-                        description: The network; for a single address its prefix length is 32 or 128.
+                        description: A network that the node uses, in CIDR notation. A single address appears as a /32 or /128.
                         maxLength: 43
                       use:
                         type: string
@@ -647,7 +647,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 trafficFaults:
                   type: array
-                  description: The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes moves its Gateways, tunnels to other clusters and BGP announcements to healthier nodes.
+                  description: The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes lets healthier nodes take over this node's Gateways, its BGP announcements and its tunnels to other clusters.
                   maxItems: 8
                   items:
                     type: string
@@ -660,7 +660,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 bgp:
                   type: object
-                  description: The node's BGP sessions, while a BGPPeer selects it.
+                  description: The state of the node's BGP sessions. The field is present only while a BGPPeer selects the node.
                   properties:
                     localASN:
                       type: integer
@@ -695,7 +695,7 @@ spec:
                             maxLength: 32
                           bfd:
                             type: string
-                            description: Whether the router answers BFD; absent without BFD.
+                            description: Whether the router answers BFD packets. The field is absent if the session does not use BFD.
                             enum:
                               - Up
                               - Down
@@ -705,7 +705,7 @@ spec:
                             minimum: 0
                           yields:
                             type: boolean
-                            description: Whether the node's BGP speaker would lower the preference of its routes if the Subnetes agent stopped, so that the router chooses other nodes.
+                            description: Whether the node can divert traffic if its Subnetes agent stops. If true, the node's BGP speaker then lowers the preference of its routes, so that the router chooses other nodes.
                           learnt:
                             type: integer
                             description: How many of the router's routes were accepted.
@@ -794,7 +794,7 @@ spec:
                           - Exhausted
                       message:
                         type: string
-                        description: Why the node copies nothing.
+                        description: Why the node copies no packets for the MirrorSession.
                         maxLength: 1024
                     required:
                       - session
@@ -804,7 +804,7 @@ spec:
                     - session
                 attachments:
                   type: array
-                  description: The node's network interfaces in Vpcs. The node has one in each Vpc with nodeAttachment.
+                  description: The interfaces through which the node reaches pods. The node has one such interface for each Vpc that sets spec.nodeAttachment.
                   maxItems: 32
                   items:
                     type: object

@@ -60,7 +60,7 @@ spec:
               properties:
                 staticRoutes:
                   type: boolean
-                  description: Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
+                  description: "Set this to true if your routers have static routes to the addresses of this network's Gateways. The field matters if the nodes route the Gateways' traffic (routed: true in spec.uplinks). Without it, such a Gateway becomes Ready only when a BGPPeer announces its addresses."
                 uplinks:
                   type: array
                   description: The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
@@ -139,7 +139,7 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       routed:
                         type: boolean
-                        description: If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
+                        description: If true, the Gateways on this network need no NIC or VLAN of their own. Instead, the node that runs a Gateway forwards the Gateway's packets by the node's routing table. A BGPPeer announces the Gateway's addresses to your routers.
                       shared:
                         type: boolean
                         description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.

@@ -133,13 +133,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: "The order among the policies that select one pod: the smaller number wins."
+                  description: If several QoSPolicies select the same pod, the one with the smallest priority takes precedence.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 ingress:
                   type: object
-                  description: The limit for received traffic that no rule matches.
+                  description: The rate limit for the traffic that a pod receives. It applies to packets that match no entry of spec.rules.
                   properties:
                     rate:
                       type: string
@@ -161,7 +161,7 @@ spec:
                     - rate
                 egress:
                   type: object
-                  description: The limit and the DSCP mark for sent traffic that no rule matches.
+                  description: The rate limit and the DSCP mark for the traffic that a pod sends. They apply to packets that match no entry of spec.rules.
                   properties:
                     rate:
                       type: string
@@ -191,7 +191,7 @@ spec:
                       message: "burst needs rate: add rate, or remove burst"
                 rules:
                   type: array
-                  description: Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
+                  description: Separate limits and DSCP marks for traffic with specific addresses or ports. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
                   maxItems: 32
                   items:
                     type: object
@@ -207,7 +207,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       direction:
                         type: string
-                        description: "The direction of the packets, seen from the pod: Ingress is what it receives."
+                        description: Which packets the rule matches. Ingress means the packets that the pod receives, and Egress the packets that it sends.
                         enum:
                           - Ingress
                           - Egress
@@ -378,7 +378,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods to which another QoSPolicy with the same priority applies instead.
+                      description: The number of selected pods for which this QoSPolicy is overridden by another QoSPolicy with the same priority.
                       minimum: 0
               default:
                 conditions:

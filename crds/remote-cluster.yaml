@@ -78,7 +78,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                 placement:
                   type: object
-                  description: Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
+                  description: "Which nodes may carry the traffic to the other cluster. A node is excluded if it is not Ready, or if its NodeNetwork has spec.gateway: Denied."
                   default:
                     replicas: 2
                   properties:
@@ -171,7 +171,7 @@ spec:
                   maximum: 9216
                 clearTraffic:
                   type: string
-                  description: With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
+                  description: Decides what happens if this cluster enforces encryption and the other cluster does not. With Allowed, the clusters exchange unencrypted packets. With Denied, the default, no packets pass between them.
                   enum:
                     - Allowed
                     - Denied
@@ -238,7 +238,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -254,7 +254,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 link:
                   type: string
-                  description: Whether traffic between the two clusters is encrypted. The field is absent until the settings of both clusters agree.
+                  description: Whether traffic between the two clusters is encrypted. The field is absent until both clusters have compatible encryption settings.
                   enum:
                     - Clear
                     - Encrypted
@@ -264,11 +264,11 @@ spec:
                   properties:
                     cluster:
                       type: string
-                      description: The name of the cluster that publishes this information.
+                      description: The name of the cluster that publishes this description of itself to a connected cluster.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
+                      description: The nodes that carry traffic between the two connected clusters. Each cluster publishes a list of its own such nodes.
                       maxItems: 5
                       items:
                         type: object
@@ -287,18 +287,18 @@ spec:
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
+                      description: The MTU of the network between the two connected clusters. Each cluster publishes the value that it assumes.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that the publishing cluster exports to the other cluster.
+                      description: The Services that one cluster exports, so that pods of the connected cluster can use them.
                       maxItems: 256
                       items:
                         type: object
@@ -369,7 +369,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
+                            description: The ready endpoints of the exported Service, grouped by Vpc and ports. The list has only endpoints that the importing cluster can reach.
                             maxItems: 2000
                             items:
                               type: object
@@ -377,11 +377,11 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in which these endpoints run, in the exporting cluster.
+                                  description: The Vpc of the exporting cluster in which this group of the Service's endpoints runs.
                                   maxLength: 63
                                 ports:
                                   type: array
-                                  description: The ports of these endpoints.
+                                  description: The ports on which this group of the Service's endpoints listens.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -445,7 +445,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: The publishing cluster's VpcPeerings with the other cluster.
+                      description: The VpcPeerings between the two connected clusters. Each cluster publishes a list of the VpcPeerings that exist on its side.
                       maxItems: 64
                       items:
                         type: object
@@ -453,15 +453,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The peered Vpc in the cluster that publishes this information.
+                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the publishing cluster's own Vpc.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The peered Vpc in the cluster that reads this information.
+                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the Vpc in the reading cluster.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
+                            description: The address ranges that a cluster makes reachable through this VpcPeering. They belong to that cluster's own Vpc.
                             maxItems: 256
                             items:
                               type: string
@@ -470,7 +470,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
+                            description: The remote address ranges that a cluster routes through this VpcPeering to the connected cluster.
                             maxItems: 16
                             items:
                               type: string
@@ -479,7 +479,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
+                            description: The size of the largest packet that all pods of a peered Vpc can receive. Each cluster publishes this size for its own Vpc.
                             minimum: 576
                             maximum: 65535
                         required:
@@ -494,15 +494,15 @@ spec:
                     - peerings
                 heard:
                   type: object
-                  description: The last valid copy of the nodes, peerings and Services that the other cluster has published for this cluster.
+                  description: "The information that this cluster last read from the other cluster: its nodes, peerings and exported Services. If the other cluster publishes invalid information, the last valid copy stays here."
                   properties:
                     cluster:
                       type: string
-                      description: The name of the cluster that publishes this information.
+                      description: The name of the cluster that publishes this description of itself to a connected cluster.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
+                      description: The nodes that carry traffic between the two connected clusters. Each cluster publishes a list of its own such nodes.
                       maxItems: 5
                       items:
                         type: object
@@ -521,18 +521,18 @@ spec:
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
+                      description: The MTU of the network between the two connected clusters. Each cluster publishes the value that it assumes.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that the publishing cluster exports to the other cluster.
+                      description: The Services that one cluster exports, so that pods of the connected cluster can use them.
                       maxItems: 256
                       items:
                         type: object
@@ -603,7 +603,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
+                            description: The ready endpoints of the exported Service, grouped by Vpc and ports. The list has only endpoints that the importing cluster can reach.
                             maxItems: 2000
                             items:
                               type: object
@@ -611,11 +611,11 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in which these endpoints run, in the exporting cluster.
+                                  description: The Vpc of the exporting cluster in which this group of the Service's endpoints runs.
                                   maxLength: 63
                                 ports:
                                   type: array
-                                  description: The ports of these endpoints.
+                                  description: The ports on which this group of the Service's endpoints listens.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -679,7 +679,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: The publishing cluster's VpcPeerings with the other cluster.
+                      description: The VpcPeerings between the two connected clusters. Each cluster publishes a list of the VpcPeerings that exist on its side.
                       maxItems: 64
                       items:
                         type: object
@@ -687,15 +687,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The peered Vpc in the cluster that publishes this information.
+                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the publishing cluster's own Vpc.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The peered Vpc in the cluster that reads this information.
+                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the Vpc in the reading cluster.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
+                            description: The address ranges that a cluster makes reachable through this VpcPeering. They belong to that cluster's own Vpc.
                             maxItems: 256
                             items:
                               type: string
@@ -704,7 +704,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
+                            description: The remote address ranges that a cluster routes through this VpcPeering to the connected cluster.
                             maxItems: 16
                             items:
                               type: string
@@ -713,7 +713,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
+                            description: The size of the largest packet that all pods of a peered Vpc can receive. Each cluster publishes this size for its own Vpc.
                             minimum: 576
                             maximum: 65535
                         required:

@@ -121,7 +121,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interfaces:
                   type: array
-                  description: The interfaces of the selected pods that are members. The default is eth0.
+                  description: Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -134,7 +134,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
+                  description: Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. This is useful for virtual machines. If omitted, no IP object is selected.
                   properties:
                     matchLabels:
                       type: object
@@ -219,7 +219,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
+                              description: The name of a SecurityGroup whose members the rule matches. A member matches only if it is in the same Vpc as the pod that the rule protects, or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -324,7 +324,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
+                              description: The name of a SecurityGroup whose members the rule matches. A member matches only if it is in the same Vpc as the pod that the rule protects, or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -468,7 +468,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string

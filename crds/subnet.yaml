@@ -79,7 +79,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress."
+          description: A Subnet is a network in a Vpc. It defines address ranges, selects the pods that get addresses from them, and controls these pods' incoming and outgoing traffic.
           properties:
             apiVersion:
               type: string
@@ -95,7 +95,7 @@ spec:
               properties:
                 type:
                   type: string
-                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
+                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If it sets spec.vpc, pods can get addresses from it too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
                   default: Overlay
                   enum:
                     - Overlay
@@ -106,7 +106,7 @@ spec:
                       message: "can't be changed: create another Subnet of the other type"
                 vpc:
                   type: string
-                  description: The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
+                  description: The Vpc that this Subnet belongs to. A Subnet of type External (a physical network) needs a Vpc only if pods get addresses from it. A Subnet of type Unmanaged (plain layer 2) cannot belong to a Vpc.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -126,7 +126,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     routerAddresses:
                       type: array
-                      description: The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
+                      description: The addresses that the Vpc's virtual router uses on the physical network, at most one for IPv4 and one for IPv6. If omitted, Subnetes allocates free addresses to the router.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -179,7 +179,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
+                  description: The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. If the Subnet describes a physical network (type External), write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -239,7 +239,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. Its pods then get their address of the other family from outside all pools.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -531,7 +531,7 @@ spec:
                   properties:
                     from:
                       type: string
-                      description: Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace.
+                      description: Which namespaces may request addresses from this Subnet by name. The value Served permits the namespaces whose pods get addresses from this Subnet automatically. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -605,7 +605,7 @@ spec:
                       message: "selector needs from: Selector: write from: Selector, or remove selector"
                 retain:
                   type: string
-                  description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
+                  description: The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                   default: Never
                   enum:
                     - Never
@@ -689,7 +689,7 @@ spec:
                       maximum: 1000000
                 qos:
                   type: object
-                  description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+                  description: Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
                   default:
                     marking: Allowed
                   properties:
@@ -753,7 +753,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise.
+                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise.
                       default: Auto
                       enum:
                         - Auto
@@ -762,7 +762,7 @@ spec:
                         - None
                     gateways:
                       type: array
-                      description: The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
+                      description: The Gateways to use if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
                       minItems: 1
                       maxItems: 4
                       items:
@@ -776,7 +776,7 @@ spec:
                       x-kubernetes-list-type: set
                     snat:
                       type: string
-                      description: Whether packets leave with an address of the node (Distributed) or of the Gateway (Centralized) instead of the pod's own.
+                      description: Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, they get the node's address. If it is Centralized, they get the Gateway's address.
                       default: Enabled
                       enum:
                         - Enabled
@@ -831,20 +831,20 @@ spec:
                       message: "snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions"
                 isolation:
                   type: object
-                  description: Which sources may open connections into this Subnet; pods of the Subnet itself and the kubelet's probes always may.
+                  description: Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
                   default:
                     mode: Open
                   properties:
                     mode:
                       type: string
-                      description: "Open: any source with a route may connect; Private: only the sources in allowFrom may."
+                      description: With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet.
                       default: Open
                       enum:
                         - Open
                         - Private
                     allowFrom:
                       type: array
-                      description: The Subnets and ranges that may open connections into this Private Subnet.
+                      description: The Subnets and ranges that may open connections into this Subnet if isolation.mode is Private.
                       maxItems: 64
                       items:
                         type: object
@@ -872,7 +872,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           ports:
                             type: array
-                            description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                            description: The destination ports to which the allowed source may connect. The default is every protocol and port.
                             minItems: 1
                             maxItems: 16
                             items:
@@ -1129,14 +1129,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 editedAt:
                   type: string
-                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so still have the previous settings.
                   format: date-time
                 vni:
                   type: integer
@@ -1149,7 +1149,7 @@ spec:
                   maxLength: 253
                 cidrs:
                   type: array
-                  description: The ranges that the Subnet currently uses. If you widen spec.cidrs, this field changes only when the wider range overlaps no other network.
+                  description: The ranges that the Subnet currently uses. If you widen spec.cidrs, the wider range appears here only if it overlaps no other network.
                   maxItems: 2
                   items:
                     type: string
@@ -1184,7 +1184,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 router:
                   type: array
-                  description: The addresses of the Vpc's router on the physical network, through which pods of an External Subnet reach Services and other Subnets.
+                  description: The addresses of the Vpc's virtual router on the physical network. Pods that are directly on that network (in a Subnet of type External) use this router to reach Services and other Subnets.
                   maxItems: 2
                   items:
                     type: string
@@ -1340,7 +1340,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: array
-                      description: The namespaces that this Subnet selects, but whose pods use a Subnet of another Vpc that takes precedence.
+                      description: The namespaces that this Subnet selects without effect. A Subnet of another Vpc also selects them and takes precedence, so their pods use that Subnet.
                       maxItems: 16
                       items:
                         type: object
@@ -1352,7 +1352,7 @@ spec:
                             maxLength: 63
                           by:
                             type: string
-                            description: The Subnet that the namespace's pods use instead.
+                            description: The Subnet that takes precedence over this one, and gives the namespace's pods their addresses.
                             maxLength: 63
                         required:
                           - namespace

@@ -50,7 +50,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods.
+          description: A VpcClaim is a team's request for its own network. An administrator sets the limits for such requests in a VpcClass. If the spec is empty, the team gets a Vpc with one Subnet for all pods of the namespace.
           properties:
             apiVersion:
               type: string
@@ -67,7 +67,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+                  description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace. The namespace's VpcClass then decides how these pods reach external networks.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -152,13 +152,13 @@ spec:
                         maximum: 1000
                       prefixLength:
                         type: integer
-                        description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
+                        description: The prefix length of the IPv4 range that the controller allocates to the Subnet. You can widen the range later. The default comes from the namespace's VpcClass.
                         format: int32
                         minimum: 8
                         maximum: 29
                       cidrs:
                         type: array
-                        description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
+                        description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
                         minItems: 1
                         maxItems: 2
                         items:
@@ -183,14 +183,14 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If you omit the field, normally only pods with a floating IP reach the outside. But if the VpcClass puts all teams into one Vpc (sharedVpc), traffic leaves through each pod's node by default.
                         enum:
                           - Gateway
                           - Nodes
                           - None
                       allowFrom:
                         type: array
-                        description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
+                        description: Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
                         maxItems: 16
                         items:
                           type: string
@@ -271,7 +271,7 @@ spec:
                       message: "has two routes to one destination: write one with all next hops"
                 peers:
                   type: array
-                  description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+                  description: Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
                   maxItems: 16
                   items:
                     type: object
@@ -295,7 +295,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                        description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                         maxLength: 160
                     required:
                       - namespace
@@ -373,7 +373,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     addresses:
                       type: array
-                      description: The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
+                      description: The external addresses of the VpcClaim's Gateway. A recreated Gateway, for example after a restore from backup, gets the same addresses as long as they are still free.
                       maxItems: 8
                       items:
                         type: string
@@ -414,7 +414,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                            description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                             maxLength: 160
                         required:
                           - namespace
@@ -438,7 +438,7 @@ spec:
                   x-kubernetes-list-type: set
                 sharedServices:
                   type: array
-                  description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+                  description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. The namespace's VpcClass decides in grants.sharedServices which pods may connect.
                   maxItems: 16
                   items:
                     type: string
@@ -509,14 +509,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 peers:
                   type: array
-                  description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. This is a copy of spec.allocated.peers, because kubectl replace would erase that field.
+                  description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. The controller keeps this copy of spec.allocated.peers so that the list survives if kubectl replace overwrites the spec.
                   maxItems: 16
                   items:
                     type: object
@@ -540,7 +540,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                        description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                         maxLength: 160
                     required:
                       - namespace
@@ -559,7 +559,7 @@ spec:
                   maxLength: 253
                 subnetsUsed:
                   type: string
-                  description: The number of Subnets that the namespace has claimed, and its quota of Subnets, as kubectl get shows them.
+                  description: How many Subnets the namespace's VpcClaims use, and how many its quota allows. The value is text for a column of kubectl get.
                   maxLength: 253
                 ranges:
                   type: string
@@ -601,7 +601,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       ipv4:
                         type: object
-                        description: How many addresses of one family there are, as decimal text.
+                        description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                         properties:
                           total:
                             type: string
@@ -624,7 +624,7 @@ spec:
                             maxLength: 39
                       ipv6:
                         type: object
-                        description: How many addresses of one family there are, as decimal text.
+                        description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                         properties:
                           total:
                             type: string
@@ -652,7 +652,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 externalSubnet:
                   type: string
-                  description: The External Subnet from which the team can request floating IPs.
+                  description: The Subnet on a physical network from which the team can request external addresses for its pods (floating IPs).
                   maxLength: 253
                 addresses:
                   type: array
@@ -687,7 +687,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
+                      description: The maximum number of peerings that a namespace may request, counted over spec.peers of all its VpcClaims. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -768,7 +768,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+                      description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace. The namespace's VpcClass then decides how these pods reach external networks.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -853,13 +853,13 @@ spec:
                             maximum: 1000
                           prefixLength:
                             type: integer
-                            description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
+                            description: The prefix length of the IPv4 range that the controller allocates to the Subnet. You can widen the range later. The default comes from the namespace's VpcClass.
                             format: int32
                             minimum: 8
                             maximum: 29
                           cidrs:
                             type: array
-                            description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
+                            description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -884,14 +884,14 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If you omit the field, normally only pods with a floating IP reach the outside. But if the VpcClass puts all teams into one Vpc (sharedVpc), traffic leaves through each pod's node by default.
                             enum:
                               - Gateway
                               - Nodes
                               - None
                           allowFrom:
                             type: array
-                            description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
+                            description: Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
                             maxItems: 16
                             items:
                               type: string
@@ -972,7 +972,7 @@ spec:
                           message: "has two routes to one destination: write one with all next hops"
                     peers:
                       type: array
-                      description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+                      description: Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
                       maxItems: 16
                       items:
                         type: object
@@ -996,7 +996,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                            description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                             maxLength: 160
                         required:
                           - namespace
@@ -1020,7 +1020,7 @@ spec:
                       x-kubernetes-list-type: set
                     sharedServices:
                       type: array
-                      description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+                      description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. The namespace's VpcClass decides in grants.sharedServices which pods may connect.
                       maxItems: 16
                       items:
                         type: string

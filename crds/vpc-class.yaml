@@ -41,7 +41,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass.
+          description: A VpcClass defines the address ranges, quotas and settings for the networks that teams request with VpcClaims. To apply a VpcClass to a namespace, set the namespace's label subnetes.io/vpc-class to the name of the VpcClass.
           properties:
             apiVersion:
               type: string
@@ -99,7 +99,7 @@ spec:
                       message: "has two entries of one address family with different prefix lengths: write the same prefixLength in both"
                 ownRanges:
                   type: array
-                  description: The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
+                  description: The address space within which a team may choose the CIDRs of its Subnets itself. Several teams may choose the same CIDR. If omitted, teams get only automatically allocated CIDRs.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -139,7 +139,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
+                      description: The maximum number of peerings that a namespace may request, counted over spec.peers of all its VpcClaims. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -184,7 +184,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                      description: Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -202,7 +202,7 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
                       format: int32
                       minimum: 1
                       maximum: 1048576
@@ -212,7 +212,7 @@ spec:
                   properties:
                     qos:
                       type: object
-                      description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+                      description: Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
                       default:
                         marking: Allowed
                       properties:
@@ -336,7 +336,7 @@ spec:
                           x-kubernetes-list-type: atomic
                     retain:
                       type: string
-                      description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
+                      description: The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                       default: Never
                       enum:
                         - Never
@@ -367,7 +367,7 @@ spec:
                       properties:
                         subnet:
                           type: string
-                          description: The External Subnet for new Gateways. Changing it does not move existing Gateways.
+                          description: The Subnet of type External (a physical network) from which new Gateways get their addresses. Changing it does not move existing Gateways.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -375,13 +375,13 @@ spec:
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                         nodeAddress:
                           type: boolean
-                          description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+                          description: If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
                       x-kubernetes-validations:
                         - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                           message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
-                      description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+                      description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                       default:
                         replicas: 2
                       properties:
@@ -469,7 +469,7 @@ spec:
                               message: "holds a node twice: write each once"
                         failback:
                           type: string
-                          description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+                          description: Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
                           enum:
                             - Always
                             - Never
@@ -537,7 +537,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: "With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself."
+                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
                   maxItems: 16
                   items:
                     type: object
@@ -565,7 +565,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       ports:
                         type: array
-                        description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                        description: The destination ports to which the allowed source may connect. The default is every protocol and port.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -603,7 +603,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
+                  description: Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, only the interfaces that NetworkAttachments add use them, and the VpcClaim does not affect eth0.
                   enum:
                     - All
                     - Additional
@@ -613,17 +613,17 @@ spec:
                   properties:
                     nodeEgress:
                       type: boolean
-                      description: "Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet."
+                      description: "Permits a team's pods to reach external networks with their node's address. To use this permission, the team sets egress: Nodes for a Subnet in its VpcClaim."
                     exposedServices:
                       type: boolean
-                      description: Lets a claim expose Services of its namespace at their NodePorts.
+                      description: Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
                     sharedServices:
                       type: object
-                      description: Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
+                      description: Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
                       properties:
                         namespaceSelector:
                           type: object
-                          description: The namespaces whose pods in the default Vpc may connect.
+                          description: Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
                           properties:
                             matchLabels:
                               type: object

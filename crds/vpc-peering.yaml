@@ -70,7 +70,7 @@ spec:
               properties:
                 vpc:
                   type: string
-                  description: The first Vpc.
+                  description: The first of the two Vpcs to connect.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -80,7 +80,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 peer:
                   type: string
-                  description: The second Vpc.
+                  description: The second of the two Vpcs to connect.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -90,7 +90,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 cluster:
                   type: string
-                  description: The RemoteCluster that has the second Vpc. The default is this cluster.
+                  description: If the Vpc in spec.peer is in another cluster, this field names the RemoteCluster object for that cluster. By default, both Vpcs are in this cluster.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')

@@ -136,7 +136,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
+                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -169,7 +169,7 @@ spec:
                         description: Drops the packets that match this route.
                       forwarding:
                         type: boolean
-                        description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created."
+                        description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be a static address, which you assign by creating an IP object yourself."
                     required:
                       - name
                     x-kubernetes-validations:
@@ -210,7 +210,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       priority:
                         type: integer
-                        description: "The order among the policies: the smaller number wins."
+                        description: If several policy routes match a packet, the one with the smallest priority applies.
                         minimum: 0
                         maximum: 1000
                       sources:
@@ -364,7 +364,7 @@ spec:
                     - name
                 servicesForNodes:
                   type: array
-                  description: Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
+                  description: Services of this Vpc that nodes can reach at their ClusterIP, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). List a webhook's Service here so that the API server can call it. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -395,13 +395,13 @@ spec:
                     - name
                 multicast:
                   type: string
-                  description: Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
+                  description: Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
                   enum:
                     - Flooded
                     - Joined
                 exposedServices:
                   type: array
-                  description: Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
+                  description: Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). By default, the list is empty.
                   maxItems: 64
                   items:
                     type: object
@@ -432,7 +432,7 @@ spec:
                     - name
                 sharedServices:
                   type: array
-                  description: Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
+                  description: Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods there, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -456,7 +456,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       namespaceSelector:
                         type: object
-                        description: The namespaces whose pods in the default Vpc may connect.
+                        description: Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
                         properties:
                           matchLabels:
                             type: object
@@ -524,7 +524,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                  description: Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -542,7 +542,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -606,7 +606,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -650,12 +650,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceLink:
                   type: integer
-                  description: An internal number that appears in the names of the network interfaces through which nodes reach this Vpc's Services.
+                  description: An internal number of this Vpc. Nodes reach the Vpc's Services through special network interfaces, whose names contain this number.
                   minimum: 0
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: The source addresses that pods see when a node forwards an external client with SNAT, as for a NodePort. These ranges are a part of status.joinCidrs. The field is present only if the NetworkConfig's policyEnforcement is Strict.
+                  description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. They lie inside status.joinCidrs, from which the nodes get their addresses in this Vpc. The field is present only if the NetworkConfig's policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string
@@ -687,7 +687,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeGateways:
                   type: array
-                  description: The Gateways of this Vpc that use their node's address (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
+                  description: The Gateways of this Vpc that send traffic with the source address of the node that they run on (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
                   maxItems: 4096
                   items:
                     type: object
@@ -704,7 +704,7 @@ spec:
                         maximum: 4095
                       nodes:
                         type: array
-                        description: The active node and the standby nodes, sorted by name.
+                        description: The Gateway's active node and the standby nodes, sorted by name.
                         maxItems: 32
                         items:
                           type: string

@@ -20,19 +20,19 @@ export interface BGPPeerSpecProps {
    */
   readonly localASN: number;
   /**
-   * The routers with which each of the nodes has a session.
+   * The routers with which each selected node opens a BGP session.
    */
   readonly routers: readonly BGPRouterProps[];
   /**
-   * The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
+   * The name of a key in the Secret bgp-passwords, in the namespace subnetes-system. The key's value is the TCP MD5 password of the BGP sessions. By default, the sessions have no password.
    */
   readonly passwordKey?: string;
   /**
-   * Whether BFD watches the sessions, with the timers in spec.bfd of the NetworkConfig. Default: "Disabled".
+   * Whether the nodes use BFD to detect that a router has failed. The BFD timers come from spec.bfd of the NetworkConfig. Default: "Disabled".
    */
   readonly bfd?: 'Enabled' | 'Disabled';
   /**
-   * The time without a message after which a session ends, in seconds. Default: 30.
+   * The BGP hold time. A node closes a session if it receives no message from the router for this many seconds. Default: 30.
    */
   readonly holdSeconds?: number;
   /**
@@ -44,7 +44,7 @@ export interface BGPPeerSpecProps {
    */
   readonly maxLearnt?: number;
   /**
-   * The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
+   * The nodes accept a BGP route if its prefix equals one of these networks exactly. For example, 0.0.0.0/0 here accepts only the default route. The nodes also accept the routes that spec.learn permits.
    */
   readonly learnExactly?: readonly string[];
   /**
@@ -66,7 +66,7 @@ export interface BGPRouterProps {
    */
   readonly interface?: string;
   /**
-   * Makes each node open a session with its own default gateway of this address family.
+   * Makes each node open a BGP session with its own default gateway. The value chooses between the node's IPv4 and IPv6 default gateway.
    */
   readonly defaultGateway?: 'IPv4' | 'IPv6';
   /**
@@ -92,11 +92,11 @@ export interface BGPAnnouncementProps {
    */
   readonly subnet?: Subnet | string;
   /**
-   * Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
+   * An address range from which another controller, such as MetalLB, assigns addresses to LoadBalancer Services. The nodes announce the assigned addresses.
    */
   readonly cidr?: string;
   /**
-   * Each node also announces the addresses of its own pods in the Subnet.
+   * Makes each node announce a host route for each of its own pods in the announced Subnet, in addition to the Subnet's ranges.
    */
   readonly hostRoutes?: boolean;
   /**

@@ -11,15 +11,15 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface EgressSpecProps {
   /**
-   * Selects namespaces; an empty selector selects all.
+   * Selects the namespaces to whose pods this Egress applies. An empty selector selects all namespaces.
    */
   readonly namespaceSelector: LabelSelector;
   /**
-   * Selects pods in these namespaces. The default is all pods.
+   * Selects pods within the namespaces that namespaceSelector matches. The default is all pods of these namespaces.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The order among Egresses that select the same pod: the smallest number wins. Default: 500.
+   * If several Egresses select the same pod, the Egress with the smallest priority takes precedence. Default: 500.
    */
   readonly priority?: number;
   /**
@@ -27,7 +27,7 @@ export interface EgressSpecProps {
    */
   readonly destinations?: readonly string[];
   /**
-   * The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
+   * The Gateways that carry the outgoing traffic of the selected pods. The Gateways must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic uses the ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
    */
   readonly gateways: readonly (Gateway | string)[];
   /**
@@ -35,11 +35,11 @@ export interface EgressSpecProps {
    */
   readonly snat?: 'Enabled' | 'Disabled';
   /**
-   * A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
+   * Names a LoadBalancer Service. The pods' outgoing traffic uses that Service's external addresses as its source addresses. If the Service's addresses change, the source addresses change with them. The Service must receive its traffic through one of the Gateways in spec.gateways.
    */
   readonly snatService?: ServiceName;
   /**
-   * The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
+   * The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Choose them from spec.external.addresses of the listed Gateways. The default is the first address of each Gateway.
    */
   readonly snatAddresses?: readonly string[];
 }

@@ -11,7 +11,7 @@ import type { Vpc } from './vpc.ts';
  */
 export interface FlowExportSpecProps {
   /**
-   * The protocol that the collectors understand: IPFIX and NetFlow (version 5, IPv4 only) send flows, sFlow sends the first bytes of packets.
+   * The protocol that the collectors understand. IPFIX and NetFlow send flow records, and sFlow sends the first bytes of packets. NetFlow means version 5, which covers only IPv4.
    */
   readonly protocol: 'IPFIX' | 'sFlow' | 'NetFlow';
   /**
@@ -23,19 +23,19 @@ export interface FlowExportSpecProps {
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
+   * What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop. Each such record identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
+   * Exports only the traffic of pods in these Vpcs. If spec.content is Traffic, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly (Vpc | string)[];
   /**
-   * The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic.
+   * The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1.
    */
   readonly sampling?: number;
   /**
-   * How often a flow that continues is reported again, in seconds. The default is 60.
+   * The interval at which a node reports a long-running flow again, in seconds. The default is 60.
    */
   readonly activeTimeoutSeconds?: number;
 }

@@ -20,37 +20,37 @@ export interface GatewaySpecProps {
    */
   readonly priority?: number;
   /**
-   * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
+   * How the Gateway connects to external networks. It either has its own addresses on a physical network, or uses the address of the node that it currently runs on.
    */
   readonly external: GatewayExternalProps;
   /**
-   * Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway. Default: "Centralized".
+   * Which node performs the NAT between a floating IP and a pod's own address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs it, if that node has a NIC that is reserved for the Gateway's physical network. The NAT always stays on the Gateway's node for virtual machines. It also stays there for the endpoints of a LoadBalancer Service whose traffic enters through this Gateway. Default: "Centralized".
    */
   readonly floatingAddresses?: 'Centralized' | 'Distributed';
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
   /**
-   * Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
+   * Rate limits for the total traffic through the Gateway, including the traffic of floating IPs and LoadBalancer Services. The default is no limit.
    */
   readonly qos?: OutsideQoSProps;
 }
 
 /**
- * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
+ * How the Gateway connects to external networks. It either has its own addresses on a physical network, or uses the address of the node that it currently runs on.
  */
 export interface GatewayExternalProps {
   /**
-   * The External Subnet from which the Gateway gets its addresses.
+   * The Subnet from which the Gateway gets its addresses. It must have the type External, which describes a physical network.
    */
   readonly subnet?: Subnet | string;
   /**
-   * The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
+   * The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you list no address for one of the ranges of external.subnet, Subnetes allocates a free address from that range.
    */
   readonly addresses?: readonly string[];
   /**
-   * The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
+   * The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the router addresses (spec.gateways) of the Subnet that external.subnet names.
    */
   readonly nextHops?: readonly string[];
   /**
@@ -58,13 +58,13 @@ export interface GatewayExternalProps {
    */
   readonly bfd?: 'Enabled' | 'Disabled';
   /**
-   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+   * If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
    */
   readonly nodeAddress?: boolean;
 }
 
 /**
- * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+ * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
  */
 export interface GatewayPlacementProps {
   /**
@@ -80,13 +80,13 @@ export interface GatewayPlacementProps {
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+   * Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
 
 /**
- * Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
+ * Rate limits for the total traffic through the Gateway, including the traffic of floating IPs and LoadBalancer Services. The default is no limit.
  */
 export interface OutsideQoSProps {
   /**

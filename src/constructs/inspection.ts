@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface InspectionSpecProps {
   /**
-   * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
+   * The packet to trace. It is treated as the first packet of a new connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
    */
   readonly packet?: InspectionPacketProps;
   /**
@@ -18,13 +18,13 @@ export interface InspectionSpecProps {
    */
   readonly flows?: InspectionFlowsProps;
   /**
-   * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
+   * Names a Kubernetes object, for which the controller returns the corresponding rows of OVN's northbound database. The object must be in the same namespace as this Inspection, unless the Inspection is in subnetes-system.
    */
   readonly object?: InspectionObjectProps;
 }
 
 /**
- * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
+ * The packet to trace. It is treated as the first packet of a new connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
  */
 export interface InspectionPacketProps {
   /**
@@ -92,7 +92,7 @@ export interface InspectionFlowsProps {
 }
 
 /**
- * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
+ * Names a Kubernetes object, for which the controller returns the corresponding rows of OVN's northbound database. The object must be in the same namespace as this Inspection, unless the Inspection is in subnetes-system.
  */
 export interface InspectionObjectProps {
   /**
@@ -117,7 +117,7 @@ export interface InspectionProps {
   readonly spec: InspectionSpecProps;
 }
 
-/** An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it. */
+/** An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace asks for a packet's path, subnetes northbound for an object's rows in OVN's database, and subnetes flows for new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it. */
 export class Inspection extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Inspection';

@@ -19,15 +19,15 @@ export interface IPSpecProps {
    */
   readonly interface?: string;
   /**
-   * Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
+   * Makes this object a floating IP: an address on a physical network (a Subnet of type External) at which external hosts reach the pod in spec.target. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
    */
   readonly floating?: boolean;
   /**
-   * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
+   * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
    */
   readonly virtual?: IPVirtualProps;
   /**
-   * The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
+   * The requested addresses, at most one for IPv4 and one for IPv6. If you list no address for one of the Subnet's ranges, the controller allocates a free address from that range.
    */
   readonly addresses?: readonly string[];
   /**
@@ -35,11 +35,11 @@ export interface IPSpecProps {
    */
   readonly mac?: string;
   /**
-   * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
+   * The pod or virtual machine that gets the addresses. If you omit the target, the addresses are reserved, and no pod gets them.
    */
   readonly target?: IPTargetProps;
   /**
-   * What happens after the pod is deleted: Retain keeps this object for the next pod of that name, Delete deletes it. Default: "Retain".
+   * What happens to this IP object when its pod is deleted. With Retain, the object stays, and the next pod with the same name gets its addresses. With Delete, the controller deletes the object. Default: "Retain".
    */
   readonly reclaimPolicy?: 'Retain' | 'Delete';
   /**
@@ -57,21 +57,21 @@ export interface IPSpecProps {
 }
 
 /**
- * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
+ * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
  */
 export interface IPVirtualProps {
   /**
-   * The pods of this namespace that may take the addresses, on their interfaces in this Subnet; {} selects all.
+   * Selects the pods of this namespace that may hold the virtual IP. A pod can hold it only on an interface in the virtual IP's Subnet. An empty selector ({}) selects all pods.
    */
   readonly podSelector: LabelSelector;
 }
 
 /**
- * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
+ * The pod or virtual machine that gets the addresses. If you omit the target, the addresses are reserved, and no pod gets them.
  */
 export interface IPTargetProps {
   /**
-   * The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
+   * The kind of object that gets the addresses. To forward a floating IP (an external address) to a virtual IP that moves between pods, write the kind IP and name the virtual IP's object. Only the controller may use the kinds Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
@@ -89,11 +89,11 @@ export interface IPTargetProps {
  */
 export interface IPAttachmentProps {
   /**
-   * The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
+   * The name of the NetworkAttachment that configured this interface of the pod.
    */
   readonly name?: string;
   /**
-   * The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
+   * The pod's additional interfaces, which Subnetes creates at the same time as eth0. Each interface has its own IP object, and only the IP object for eth0 has this list.
    */
   readonly interfaces?: readonly string[];
   /**
@@ -125,7 +125,7 @@ export interface PodRouteProps {
  */
 export interface PodDeviceProps {
   /**
-   * Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+   * Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
    */
   readonly resource?: string;
   /**
@@ -139,7 +139,7 @@ export interface PodDeviceProps {
  */
 export interface PodVhostUserProps {
   /**
-   * The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+   * The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
    */
   readonly volume: string;
 }
@@ -180,7 +180,7 @@ export interface IPProps {
   readonly spec: IPSpecProps;
 }
 
-/** The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod. */
+/** The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to give a pod a static address or to reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod. */
 export class IP extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'IP';

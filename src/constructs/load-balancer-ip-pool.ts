@@ -11,7 +11,7 @@ import type { Subnet } from './subnet.ts';
  */
 export interface LoadBalancerIPPoolSpecProps {
   /**
-   * The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
+   * The External Subnet (physical network) from which Services get their addresses. A Gateway receives the traffic to these addresses, so the Service's Vpc needs a Gateway that is connected to this Subnet.
    */
   readonly subnet?: Subnet | string;
   /**
@@ -35,13 +35,13 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
+   * Quotas for each namespace. They apply to a pool that lists its addresses in spec.cidrs or spec.ranges. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimitsProps;
 }
 
 /**
- * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
+ * Quotas for each namespace. They apply to a pool that lists its addresses in spec.cidrs or spec.ranges. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimitsProps {
   /**
@@ -58,7 +58,7 @@ export interface LoadBalancerIPPoolProps {
   readonly spec: LoadBalancerIPPoolSpecProps;
 }
 
-/** A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes. */
+/** A pool of external addresses for Services of type LoadBalancer. The addresses can come from a physical network (a Subnet of type External), and a Gateway then receives their traffic. They can also come from ranges that your routers route to the nodes. */
 export class LoadBalancerIPPool extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'LoadBalancerIPPool';

@@ -105,7 +105,7 @@ export interface MirrorSessionProps {
   readonly spec: MirrorSessionSpecProps;
 }
 
-/** Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time. */
+/** A MirrorSession copies the traffic of selected pods in its namespace for a limited time. It sends the copies to another pod, to an interface of the node, or to a remote collector. */
 export class MirrorSession extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'MirrorSession';

@@ -27,15 +27,15 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly priority?: number;
   /**
-   * When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose. Default: "WithPod".
+   * When a pod gets the additional interface. With the value WithPod, every selected pod gets the interface when it starts. With OnRequest, a pod must request the interface through Multus. For these requests, the controller creates a NetworkAttachmentDefinition with the same name as this object. Default: "WithPod".
    */
   readonly provision?: 'WithPod' | 'OnRequest';
   /**
-   * Destinations that the pod reaches through this interface, besides its Subnet.
+   * Additional destinations that the pod routes through this interface. The interface's own Subnet needs no entry.
    */
   readonly routes?: readonly PodRouteProps[];
   /**
-   * Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
+   * Services that should send their traffic to the pods' additional interface instead of eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
    */
   readonly services?: readonly string[];
   /**
@@ -63,7 +63,7 @@ export interface PodRouteProps {
  */
 export interface PodDeviceProps {
   /**
-   * Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+   * Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
    */
   readonly resource?: string;
   /**
@@ -77,7 +77,7 @@ export interface PodDeviceProps {
  */
 export interface PodVhostUserProps {
   /**
-   * The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+   * The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
    */
   readonly volume: string;
 }
@@ -90,7 +90,7 @@ export interface NetworkAttachmentProps {
   readonly spec: NetworkAttachmentSpecProps;
 }
 
-/** Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0. */
+/** A NetworkAttachment gives selected pods in its namespace an additional network interface. It can also back the pods' primary interface (eth0) with a device such as an SR-IOV virtual function. */
 export class NetworkAttachment extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NetworkAttachment';

@@ -34,15 +34,15 @@ export interface NetworkConfigSpecProps {
    */
   readonly podCidrs?: readonly string[];
   /**
-   * The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6. Default: ["100.64.0.0/16","fd00:100:64::/112"].
+   * If a Vpc sets nodeAttachment, each node gets an address in that Vpc so that it can reach the pods. These addresses come from the ranges in this field, unless the Vpc sets its own nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6. Default: ["100.64.0.0/16","fd00:100:64::/112"].
    */
   readonly joinCidrs?: readonly string[];
   /**
-   * Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+   * Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs that are connected to the nodes (nodeAttachment). The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
-   * The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
+   * The ranges of all ServiceCIDRs of the cluster. If a Vpc is connected to the nodes (nodeAttachment), its Subnets must not overlap these ranges.
    */
   readonly serviceCidrs?: readonly string[];
   /**
@@ -50,27 +50,23 @@ export interface NetworkConfigSpecProps {
    */
   readonly quarantineSeconds?: number;
   /**
-   * With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
+   * How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
+   * Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+   * A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
+   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
-   * Whether a node omits most OpenFlow rules of the Subnets in which it has no pod. This saves memory and CPU time, and does not change which packets are delivered. Only the bundled OVN 26.03 supports it. If omitted, the feature is on.
-   */
-  readonly routedShortcut?: 'Enabled' | 'Disabled';
-  /**
-   * The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
+   * The maximum number of conntrack entries for each pod interface. The limit works only on nodes where Open vSwitch uses the kernel datapath. The value 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
    */
   readonly connectionsPerPod?: number;
   /**
@@ -90,7 +86,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly bfd?: NetworkConfigBfdProps;
   /**
-   * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes. Default: {"nodeInterfaces":"Denied"}.
+   * Settings for traffic mirroring. They decide whether MirrorSessions may send copied packets to node interfaces and remote collectors. They can also mirror the traffic of all pods on selected nodes. Default: {"nodeInterfaces":"Denied"}.
    */
   readonly mirroring?: NetworkConfigMirroringProps;
   /**
@@ -112,7 +108,7 @@ export interface HybridOverlayProps {
    */
   readonly subnet?: string;
   /**
-   * The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
+   * The VXLAN network identifier. The default is 4096, or 4097 if hybridOverlay.agent is OVNKubernetes.
    */
   readonly vni?: number;
   /**
@@ -120,11 +116,11 @@ export interface HybridOverlayProps {
    */
   readonly port?: number;
   /**
-   * VXLAN endpoints without a Node, such as hardware VTEPs.
+   * VXLAN endpoints that are not Kubernetes nodes, such as hardware VTEPs.
    */
   readonly endpoints?: readonly HybridOverlayEndpointProps[];
   /**
-   * The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
+   * VXLAN traffic to nodes and devices that do not run Subnetes is never encrypted. To permit this traffic although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -138,11 +134,11 @@ export interface HybridOverlayEndpointProps {
    */
   readonly name: string;
   /**
-   * The IPv4 address to which nodes send VXLAN, and from which they accept it.
+   * The IPv4 address of the VXLAN endpoint. The nodes send VXLAN packets to this address, and accept VXLAN packets from it.
    */
   readonly address: string;
   /**
-   * The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
+   * The MAC address of the VXLAN endpoint. The nodes use it as the destination of the inner Ethernet frames.
    */
   readonly mac: string;
   /**
@@ -160,11 +156,11 @@ export interface NetworkConfigDnsProps {
    */
   readonly service?: ServiceName;
   /**
-   * The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
+   * The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes derives DNS search domains from this domain, and sends them to virtual machines by DHCP. The default is cluster.local.
    */
   readonly clusterDomain?: string;
   /**
-   * For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
+   * If a policy allows a domain name, Subnetes allows the addresses in the DNS responses for that name. An address stays allowed for this many seconds after the last response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
    */
   readonly retentionSeconds?: number;
 }
@@ -188,7 +184,7 @@ export interface NetworkConfigBfdProps {
 }
 
 /**
- * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
+ * Settings for traffic mirroring. They decide whether MirrorSessions may send copied packets to node interfaces and remote collectors. They can also mirror the traffic of all pods on selected nodes.
  */
 export interface NetworkConfigMirroringProps {
   /**
@@ -200,11 +196,11 @@ export interface NetworkConfigMirroringProps {
    */
   readonly collectors?: readonly string[];
   /**
-   * The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
+   * The namespaces whose MirrorSessions may send copied packets to node interfaces and remote collectors. The default is all namespaces.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+   * Makes each selected node copy the packets of all its pods to a local interface, without a time limit. This mirror is off by default.
    */
   readonly nodeMirror?: NetworkConfigNodeMirrorProps;
   /**
@@ -214,15 +210,15 @@ export interface NetworkConfigMirroringProps {
 }
 
 /**
- * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+ * Makes each selected node copy the packets of all its pods to a local interface, without a time limit. This mirror is off by default.
  */
 export interface NetworkConfigNodeMirrorProps {
   /**
-   * Selects the nodes; an empty selector selects all.
+   * Selects the nodes that mirror the traffic of all their pods. An empty selector selects all nodes.
    */
   readonly nodeSelector: LabelSelector;
   /**
-   * The name of the interface that shows the copies. No MirrorSession can use this name. Default: "mirror0".
+   * The name of the interface on each node where you can capture the mirrored packets. No MirrorSession can use this name. Default: "mirror0".
    */
   readonly interface?: string;
   /**
@@ -244,7 +240,7 @@ export interface NetworkConfigDatabaseProps {
    */
   readonly southbound?: readonly string[];
   /**
-   * The Secret in subnetes-system with ca.crt, tls.crt and tls.key for ssl endpoints.
+   * The name of the Secret that holds the certificates for TLS connections to the OVN databases. It must be in subnetes-system, and have the keys ca.crt, tls.crt and tls.key.
    */
   readonly tlsSecret?: string;
 }

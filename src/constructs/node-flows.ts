@@ -14,7 +14,7 @@ export interface NodeFlowsSpecProps {
    */
   readonly intervalMilliseconds: number;
   /**
-   * Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
+   * Each run of the command subnetes flows creates an Inspection object, and this field has the uid of the newest one. When the uid changes, the node's agent reports the connections that are already open, so that the new run sees them too.
    */
   readonly newestReader?: string;
 }
@@ -27,7 +27,7 @@ export interface NodeFlowsProps {
   readonly spec: NodeFlowsSpecProps;
 }
 
-/** An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows. */
+/** An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, for example while someone runs the command subnetes flows. */
 export class NodeFlows extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NodeFlows';

@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface NodeNamesSpecProps {
   /**
-   * The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
+   * The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The field is absent while the agent is not forwarding the pods' DNS queries.
    */
   readonly names?: {
     /**
@@ -19,7 +19,7 @@ export interface NodeNamesSpecProps {
     readonly [k: string]: readonly string[];
   };
   /**
-   * The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
+   * The IP addresses that a policy allowed because of a DNS response, and whose time limit has passed. They are grouped by domain name. Open connections to these addresses continue, but new connections are denied.
    */
   readonly expired?: {
     /**
@@ -37,7 +37,7 @@ export interface NodeNamesProps {
   readonly spec: NodeNamesSpecProps;
 }
 
-/** An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names. */
+/** An internal object for policies that allow domain names. When a pod resolves such a name, the agent on the pod's node records the returned addresses in this object. */
 export class NodeNames extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'NodeNames';

@@ -31,7 +31,7 @@ export interface NodeNetworkSpecProps {
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
   /**
-   * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
+   * Makes this node forward packets with DPDK. This works only if the node runs the Open vSwitch that Subnetes installs. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
    */
   readonly dpdk?: NodeNetworkDPDKProps;
 }
@@ -83,7 +83,7 @@ export interface NodeNetworkBGPSettingsProps {
 }
 
 /**
- * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
+ * Makes this node forward packets with DPDK. This works only if the node runs the Open vSwitch that Subnetes installs. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
  */
 export interface NodeNetworkDPDKProps {
   /**
@@ -91,7 +91,7 @@ export interface NodeNetworkDPDKProps {
    */
   readonly cores: readonly number[];
   /**
-   * The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
+   * The memory for DPDK's packet buffers, in GiB per NUMA node. Only NUMA nodes that contain a CPU from dpdk.cores get this memory. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
    */
   readonly memoryGiB?: number;
   /**
@@ -113,7 +113,7 @@ export interface NodeNetworkDPDKNICProps {
    */
   readonly pciAddress?: string;
   /**
-   * An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+   * A Linux interface for DPDK to use if the node has no NIC that DPDK can drive directly. DPDK then reads the packets through the kernel. The interface must have no IP addresses.
    */
   readonly interface?: string;
   /**
@@ -125,7 +125,7 @@ export interface NodeNetworkDPDKNICProps {
    */
   readonly mtu?: number;
   /**
-   * The number of receive queues, which the cores share among them. The default is 1.
+   * The number of the NIC's receive queues. The queues are divided among the CPUs in dpdk.cores. The default is 1.
    */
   readonly queues?: number;
 }

@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface ProviderNetworkSpecProps {
   /**
-   * Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
+   * Set this to true if your routers have static routes to the addresses of this network's Gateways. The field matters if the nodes route the Gateways' traffic (routed: true in spec.uplinks). Without it, such a Gateway becomes Ready only when a BGPPeer announces its addresses.
    */
   readonly staticRoutes?: boolean;
   /**
@@ -36,7 +36,7 @@ export interface ProviderNetworkUplinkProps {
    */
   readonly interface?: string;
   /**
-   * If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
+   * If true, the Gateways on this network need no NIC or VLAN of their own. Instead, the node that runs a Gateway forwards the Gateway's packets by the node's routing table. A BGPPeer announces the Gateway's addresses to your routers.
    */
   readonly routed?: boolean;
   /**

@@ -14,25 +14,25 @@ export interface QoSPolicySpecProps {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The order among the policies that select one pod: the smaller number wins. Default: 500.
+   * If several QoSPolicies select the same pod, the one with the smallest priority takes precedence. Default: 500.
    */
   readonly priority?: number;
   /**
-   * The limit for received traffic that no rule matches.
+   * The rate limit for the traffic that a pod receives. It applies to packets that match no entry of spec.rules.
    */
   readonly ingress?: QoSPolicyIngressProps;
   /**
-   * The limit and the DSCP mark for sent traffic that no rule matches.
+   * The rate limit and the DSCP mark for the traffic that a pod sends. They apply to packets that match no entry of spec.rules.
    */
   readonly egress?: QoSPolicyEgressProps;
   /**
-   * Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
+   * Separate limits and DSCP marks for traffic with specific addresses or ports. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
    */
   readonly rules?: readonly QoSPolicyRuleProps[];
 }
 
 /**
- * The limit for received traffic that no rule matches.
+ * The rate limit for the traffic that a pod receives. It applies to packets that match no entry of spec.rules.
  */
 export interface QoSPolicyIngressProps {
   /**
@@ -46,7 +46,7 @@ export interface QoSPolicyIngressProps {
 }
 
 /**
- * The limit and the DSCP mark for sent traffic that no rule matches.
+ * The rate limit and the DSCP mark for the traffic that a pod sends. They apply to packets that match no entry of spec.rules.
  */
 export interface QoSPolicyEgressProps {
   /**
@@ -72,7 +72,7 @@ export interface QoSPolicyRuleProps {
    */
   readonly name: string;
   /**
-   * The direction of the packets, seen from the pod: Ingress is what it receives.
+   * Which packets the rule matches. Ingress means the packets that the pod receives, and Egress the packets that it sends.
    */
   readonly direction: 'Ingress' | 'Egress';
   /**

@@ -18,7 +18,7 @@ export interface RemoteClusterSpecProps {
    */
   readonly secret: string;
   /**
-   * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
+   * Which nodes may carry the traffic to the other cluster. A node is excluded if it is not Ready, or if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement?: RemoteClusterPlacementProps;
   /**
@@ -26,13 +26,13 @@ export interface RemoteClusterSpecProps {
    */
   readonly mtu?: number;
   /**
-   * With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
+   * Decides what happens if this cluster enforces encryption and the other cluster does not. With Allowed, the clusters exchange unencrypted packets. With Denied, the default, no packets pass between them.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
 
 /**
- * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
+ * Which nodes may carry the traffic to the other cluster. A node is excluded if it is not Ready, or if its NodeNetwork has spec.gateway: Denied.
  */
 export interface RemoteClusterPlacementProps {
   /**

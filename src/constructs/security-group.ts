@@ -14,11 +14,11 @@ export interface SecurityGroupSpecProps {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The interfaces of the selected pods that are members. The default is eth0.
+   * Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
    */
   readonly interfaces?: readonly string[];
   /**
-   * Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
+   * Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. This is useful for virtual machines. If omitted, no IP object is selected.
    */
   readonly ipSelector?: LabelSelector;
   /**
@@ -54,7 +54,7 @@ export interface SecurityGroupRuleProps {
  */
 export interface SecurityGroupPeerProps {
   /**
-   * The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
+   * The name of a SecurityGroup whose members the rule matches. A member matches only if it is in the same Vpc as the pod that the rule protects, or in a peered Vpc.
    */
   readonly group?: SecurityGroup | string;
   /**

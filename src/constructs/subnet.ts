@@ -13,11 +13,11 @@ import type { Vpc } from './vpc.ts';
  */
 export interface SubnetSpecProps {
   /**
-   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
+   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If it sets spec.vpc, pods can get addresses from it too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
    */
   readonly type?: 'Overlay' | 'External' | 'Unmanaged';
   /**
-   * The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
+   * The Vpc that this Subnet belongs to. A Subnet of type External (a physical network) needs a Vpc only if pods get addresses from it. A Subnet of type Unmanaged (plain layer 2) cannot belong to a Vpc.
    */
   readonly vpc?: Vpc | string;
   /**
@@ -29,7 +29,7 @@ export interface SubnetSpecProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
+   * The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. If the Subnet describes a physical network (type External), write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -65,7 +65,7 @@ export interface SubnetSpecProps {
    */
   readonly allowedNamespaces?: SubnetAllowedNamespacesProps;
   /**
-   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
+   * The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
@@ -77,7 +77,7 @@ export interface SubnetSpecProps {
    */
   readonly limits?: SubnetLimitsProps;
   /**
-   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
+   * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos?: SubnetQoSProps;
   /**
@@ -85,7 +85,7 @@ export interface SubnetSpecProps {
    */
   readonly egress?: SubnetEgressProps;
   /**
-   * Which sources may open connections into this Subnet; pods of the Subnet itself and the kubelet's probes always may. Default: {"mode":"Open"}.
+   * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction. Default: {"mode":"Open"}.
    */
   readonly isolation?: SubnetIsolationProps;
   /**
@@ -111,7 +111,7 @@ export interface SubnetPhysicalProps {
    */
   readonly providerNetwork: ProviderNetwork | string;
   /**
-   * The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
+   * The addresses that the Vpc's virtual router uses on the physical network, at most one for IPv4 and one for IPv6. If omitted, Subnetes allocates free addresses to the router.
    */
   readonly routerAddresses?: readonly string[];
   /**
@@ -129,7 +129,7 @@ export interface SubnetPoolProps {
    */
   readonly name: string;
   /**
-   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. Its pods then get their address of the other family from outside all pools.
    */
   readonly ranges: readonly string[];
   /**
@@ -147,7 +147,7 @@ export interface SubnetPoolProps {
  */
 export interface SubnetAllowedNamespacesProps {
   /**
-   * Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
+   * Which namespaces may request addresses from this Subnet by name. The value Served permits the namespaces whose pods get addresses from this Subnet automatically. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from?: 'Served' | 'Selector' | 'All' | 'None';
   /**
@@ -177,7 +177,7 @@ export interface SubnetLimitsProps {
 }
 
 /**
- * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+ * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
  */
 export interface SubnetQoSProps {
   /**
@@ -213,15 +213,15 @@ export interface SubnetRateLimitProps {
  */
 export interface SubnetEgressProps {
   /**
-   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise. Default: "Auto".
+   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise. Default: "Auto".
    */
   readonly mode?: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
-   * The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
+   * The Gateways to use if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
    */
   readonly gateways?: readonly (Gateway | string)[];
   /**
-   * Whether packets leave with an address of the node (Distributed) or of the Gateway (Centralized) instead of the pod's own. Default: "Enabled".
+   * Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, they get the node's address. If it is Centralized, they get the Gateway's address. Default: "Enabled".
    */
   readonly snat?: 'Enabled' | 'Disabled';
   /**
@@ -235,15 +235,15 @@ export interface SubnetEgressProps {
 }
 
 /**
- * Which sources may open connections into this Subnet; pods of the Subnet itself and the kubelet's probes always may.
+ * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
  */
 export interface SubnetIsolationProps {
   /**
-   * Open: any source with a route may connect; Private: only the sources in allowFrom may. Default: "Open".
+   * With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet. Default: "Open".
    */
   readonly mode?: 'Open' | 'Private';
   /**
-   * The Subnets and ranges that may open connections into this Private Subnet.
+   * The Subnets and ranges that may open connections into this Subnet if isolation.mode is Private.
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
 }
@@ -261,7 +261,7 @@ export interface SubnetPeerProps {
    */
   readonly cidr?: string;
   /**
-   * The ports of the pods to which this source may connect; absent means every protocol and port.
+   * The destination ports to which the allowed source may connect. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
 }
@@ -328,7 +328,7 @@ export interface SubnetProps {
   readonly spec: SubnetSpecProps;
 }
 
-/** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
+/** A Subnet is a network in a Vpc. It defines address ranges, selects the pods that get addresses from them, and controls these pods' incoming and outgoing traffic. */
 export class Subnet extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Subnet';

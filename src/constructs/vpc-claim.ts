@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcClaimSpecProps {
   /**
-   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace. The namespace's VpcClass then decides how these pods reach external networks.
    */
   readonly subnets?: readonly VpcClaimSubnetProps[];
   /**
@@ -18,7 +18,7 @@ export interface VpcClaimSpecProps {
    */
   readonly routes?: readonly VpcClaimRouteProps[];
   /**
-   * The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+   * Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
    */
   readonly peers?: readonly VpcClaimPeerProps[];
   /**
@@ -30,7 +30,7 @@ export interface VpcClaimSpecProps {
    */
   readonly exposedServices?: readonly string[];
   /**
-   * The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+   * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. The namespace's VpcClass decides in grants.sharedServices which pods may connect.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -52,19 +52,19 @@ export interface VpcClaimSubnetProps {
    */
   readonly priority?: number;
   /**
-   * The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
+   * The prefix length of the IPv4 range that the controller allocates to the Subnet. You can widen the range later. The default comes from the namespace's VpcClass.
    */
   readonly prefixLength?: number;
   /**
-   * Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
+   * The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
    */
   readonly cidrs?: readonly string[];
   /**
-   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If you omit the field, normally only pods with a floating IP reach the outside. But if the VpcClass puts all teams into one Vpc (sharedVpc), traffic leaves through each pod's node by default.
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
-   * The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
+   * Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
    */
   readonly allowFrom?: readonly string[];
 }
@@ -100,7 +100,7 @@ export interface VpcClaimPeerProps {
    */
   readonly name: string;
   /**
-   * The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+   * The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
    */
   readonly uid?: string;
 }
@@ -114,7 +114,7 @@ export interface VpcClaimAllocatedProps {
    */
   readonly subnets?: readonly VpcClaimRangesProps[];
   /**
-   * The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
+   * The external addresses of the VpcClaim's Gateway. A recreated Gateway, for example after a restore from backup, gets the same addresses as long as they are still free.
    */
   readonly addresses?: readonly string[];
   /**
@@ -149,7 +149,7 @@ export interface VpcClaimProps {
   readonly spec?: VpcClaimSpecProps;
 }
 
-/** A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods. */
+/** A VpcClaim is a team's request for its own network. An administrator sets the limits for such requests in a VpcClass. If the spec is empty, the team gets a Vpc with one Subnet for all pods of the namespace. */
 export class VpcClaim extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'VpcClaim';

@@ -16,7 +16,7 @@ export interface VpcClassSpecProps {
    */
   readonly ranges: readonly VpcClassRangeProps[];
   /**
-   * The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
+   * The address space within which a team may choose the CIDRs of its Subnets itself. Several teams may choose the same CIDR. If omitted, teams get only automatically allocated CIDRs.
    */
   readonly ownRanges?: readonly string[];
   /**
@@ -40,11 +40,11 @@ export interface VpcClassSpecProps {
    */
   readonly sharedVpc?: Vpc | string;
   /**
-   * With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself.
+   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
   /**
-   * Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
+   * Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, only the interfaces that NetworkAttachments add use them, and the VpcClaim does not affect eth0.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
@@ -84,7 +84,7 @@ export interface VpcClassLimitsProps {
    */
   readonly ipv4Addresses: number;
   /**
-   * The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
+   * The maximum number of peerings that a namespace may request, counted over spec.peers of all its VpcClaims. If omitted, no peering is allowed.
    */
   readonly peerings?: number;
 }
@@ -98,11 +98,11 @@ export interface VpcClassVpcProps {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
    */
   readonly connectionsPerNode?: number;
 }
@@ -112,7 +112,7 @@ export interface VpcClassVpcProps {
  */
 export interface VpcClassSubnetProps {
   /**
-   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
+   * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos?: SubnetQoSProps;
   /**
@@ -120,7 +120,7 @@ export interface VpcClassSubnetProps {
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
-   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
+   * The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
@@ -134,7 +134,7 @@ export interface VpcClassSubnetProps {
 }
 
 /**
- * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+ * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
  */
 export interface SubnetQoSProps {
   /**
@@ -210,7 +210,7 @@ export interface VpcClassGatewayProps {
    */
   readonly external: VpcClassExternalProps;
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
   /**
@@ -224,17 +224,17 @@ export interface VpcClassGatewayProps {
  */
 export interface VpcClassExternalProps {
   /**
-   * The External Subnet for new Gateways. Changing it does not move existing Gateways.
+   * The Subnet of type External (a physical network) from which new Gateways get their addresses. Changing it does not move existing Gateways.
    */
   readonly subnet?: Subnet | string;
   /**
-   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+   * If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
    */
   readonly nodeAddress?: boolean;
 }
 
 /**
- * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+ * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
  */
 export interface GatewayPlacementProps {
   /**
@@ -250,7 +250,7 @@ export interface GatewayPlacementProps {
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+   * Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
@@ -296,7 +296,7 @@ export interface SubnetPeerProps {
    */
   readonly cidr?: string;
   /**
-   * The ports of the pods to which this source may connect; absent means every protocol and port.
+   * The destination ports to which the allowed source may connect. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
 }
@@ -306,25 +306,25 @@ export interface SubnetPeerProps {
  */
 export interface VpcClassGrantsProps {
   /**
-   * Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet.
+   * Permits a team's pods to reach external networks with their node's address. To use this permission, the team sets egress: Nodes for a Subnet in its VpcClaim.
    */
   readonly nodeEgress?: boolean;
   /**
-   * Lets a claim expose Services of its namespace at their NodePorts.
+   * Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
    */
   readonly exposedServices?: boolean;
   /**
-   * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
+   * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
    */
   readonly sharedServices?: VpcClassSharedServicesProps;
 }
 
 /**
- * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
+ * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
  */
 export interface VpcClassSharedServicesProps {
   /**
-   * The namespaces whose pods in the default Vpc may connect.
+   * Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -337,7 +337,7 @@ export interface VpcClassProps {
   readonly spec: VpcClassSpecProps;
 }
 
-/** A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass. */
+/** A VpcClass defines the address ranges, quotas and settings for the networks that teams request with VpcClaims. To apply a VpcClass to a namespace, set the namespace's label subnetes.io/vpc-class to the name of the VpcClass. */
 export class VpcClass extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'VpcClass';

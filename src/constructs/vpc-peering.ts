@@ -12,15 +12,15 @@ import type { Vpc } from './vpc.ts';
  */
 export interface VpcPeeringSpecProps {
   /**
-   * The first Vpc.
+   * The first of the two Vpcs to connect.
    */
   readonly vpc: Vpc | string;
   /**
-   * The second Vpc.
+   * The second of the two Vpcs to connect.
    */
   readonly peer: Vpc | string;
   /**
-   * The RemoteCluster that has the second Vpc. The default is this cluster.
+   * If the Vpc in spec.peer is in another cluster, this field names the RemoteCluster object for that cluster. By default, both Vpcs are in this cluster.
    */
   readonly cluster?: RemoteCluster | string;
   /**

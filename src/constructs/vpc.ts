@@ -26,27 +26,27 @@ export interface VpcSpecProps {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
+   * Services of this Vpc that nodes can reach at their ClusterIP, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). List a webhook's Service here so that the API server can call it. By default, the list is empty.
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
-   * Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
+   * Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
    */
   readonly multicast?: 'Flooded' | 'Joined';
   /**
-   * Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
+   * Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). By default, the list is empty.
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
+   * Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods there, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedServiceProps[];
   /**
-   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
    */
   readonly connectionsPerNode?: number;
 }
@@ -78,7 +78,7 @@ export interface VpcStaticRouteProps {
    */
   readonly destination?: string;
   /**
-   * Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
+   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
    */
   readonly source?: string;
   /**
@@ -90,7 +90,7 @@ export interface VpcStaticRouteProps {
    */
   readonly blackhole?: boolean;
   /**
-   * Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created.
+   * Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be a static address, which you assign by creating an IP object yourself.
    */
   readonly forwarding?: boolean;
 }
@@ -104,7 +104,7 @@ export interface VpcPolicyRouteProps {
    */
   readonly name: string;
   /**
-   * The order among the policies: the smaller number wins.
+   * If several policy routes match a packet, the one with the smallest priority applies.
    */
   readonly priority: number;
   /**
@@ -142,7 +142,7 @@ export interface VpcSharedServiceProps {
    */
   readonly name: string;
   /**
-   * The namespaces whose pods in the default Vpc may connect.
+   * Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }
