@@ -195,7 +195,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
-    meaning: "The requested address is listed in the Subnet's spec.excludes, so it is never assigned.",
+    meaning: "The requested address is listed in the Subnet's spec.excludes, or belongs to another host.",
     cure: "Choose another address, or remove it from the Subnet's spec.excludes.",
   },
   {
@@ -370,7 +370,7 @@ export const reasonEntries = [
     endedBy: 'person',
     traits: ['hasTunnels'],
     meaning:
-      'The hybrid overlay connects nodes that do not run Subnetes by VXLAN. It cannot share UDP port 4789 with EVPN or with VXLAN tunnels between nodes. The feature that you enabled first keeps the port.',
+      'The hybrid overlay uses VXLAN to connect nodes that do not run Subnetes. It cannot share UDP port 4789 with EVPN or with VXLAN tunnels between nodes. The feature that you enabled first keeps the port.',
     cure: 'Choose another hybridOverlay.port and configure it on the nodes without Subnetes too, or switch off one of the two features.',
   },
   {
@@ -798,7 +798,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     traits: ['portWasUp'],
     meaning:
-      "The pod's interface is connected, but the kubelet's HTTP, TCP and gRPC probes can't reach the pod, because the node has no route into the pod's Vpc.",
+      "The pod's interface is connected, but the kubelet's HTTP, TCP and gRPC probes can't reach the pod, because the node lacks a feature that it needs to probe pods in a private Vpc.",
     cure: 'Use exec probes, or connect the nodes to the Vpc with spec.nodeAttachment. To learn what the node lacks for these probes, see status.privateProbes of its NodeNetwork.',
   },
   {

@@ -78,7 +78,7 @@ export function portsPage(): readonly string[] {
     '## Open for a feature',
     table(head, byFeature),
     '## Keep free',
-    'The following ports need no firewall rule. Subnetes listens on them, so no other program on the node may use them.',
+    'The following ports need no firewall rule. Subnetes uses them, so no other program on the node may listen on them.',
     table(head, local),
   ];
 }
