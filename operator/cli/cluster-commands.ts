@@ -67,7 +67,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       )(flags),
     );
 
-  command('northbound', 'show the rows of one object in OVN_Northbound')
+  command('northbound', 'show the rows that implement a Subnetes resource in the OVN northbound database')
     .argument('<object...>', 'kind and name: pod web-0, svc/db, vsub/web')
     .option(...namespace)
     .action(async (words: readonly string[], flags: NorthboundFlags) =>
@@ -90,7 +90,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       )(flags),
     );
 
-  command('capture', 'record the packets of a pod as a pcap file, until you press Ctrl+C or the time is over')
+  command('capture', 'record the packets of a pod as a pcap file, until you press Ctrl+C or --timeout expires')
     .argument('<pod>', 'the pod: web-0, shop/web-0, deploy/web, vm/db')
     .argument('[filter...]', 'expression of tcpdump: port 5432')
     .option(...namespace)
@@ -103,7 +103,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       )(flags),
     );
 
-  command('bundle', 'write an archive for a bug report: objects, states and logs, without secrets')
+  command('bundle', 'collect resources, network state and logs into an archive for a bug report, without secrets')
     .option(
       '--nodes <names>',
       'nodes whose network settings to include (default: ten nodes, unhealthy nodes first)',

@@ -217,7 +217,7 @@ command('move', 'move one node from Flannel to Subnetes: drain it, wait for its 
     runTidily<MoveFlags>(async (all, signal) => (await import('./move/move.ts')).move(node, all, signal))(flags),
   );
 
-command('uninstall', 'remove Subnetes from nodes, databases and cluster, after a confirmation')
+command('uninstall', 'ask for confirmation, then remove Subnetes from the cluster, its nodes and the OVN databases')
   .option('--yes', 'do not ask for confirmation')
   .option('--image <name>', 'image of controller and agent (default: the installed one)')
   .addOption(timeout('10m'))
@@ -241,7 +241,7 @@ program
     run<LintFlags>(async (all) => (await import('./manifests/lint.ts')).lintFiles(paths, all))(flags),
   );
 
-command('plan', 'show what kubectl apply would do to resources, pods and OVN; exits with 2 if anything changes')
+command('plan', 'show what kubectl apply would do to resources, pods and OVN; exits with 2 if anything would change')
   .argument('<path...>', 'files, folders, or - for standard input')
   .option('--against <path...>', 'compare with these files or folders instead of the cluster')
   .option('--delete', 'show the effect of kubectl delete instead of kubectl apply')
@@ -271,7 +271,7 @@ command('plan', 'show what kubectl apply would do to resources, pods and OVN; ex
     })(flags),
   );
 
-command('suggest', 'write NetworkPolicies that allow the connections that were observed to and from a namespace')
+command('suggest', 'generate NetworkPolicies that allow the observed incoming and outgoing traffic of a namespace')
   .option('-n, --namespace <name>', 'namespace to write policies for (default: that of the context)')
   .addOption(
     new Option('--watch <time>', 'how long to watch; press Ctrl+C to stop early').argParser(seconds).default(60, '1m'),
@@ -312,7 +312,7 @@ program
     run<MigrateFlags>(async (all) => (await import('./manifests/migrate.ts')).migrate(plugin, paths, all))(flags),
   );
 
-command('why', 'explain why a resource is not Ready, or how a pod is connected; exits with 1 if it is not Ready')
+command('why', 'explain the status of a resource or the network of a pod; exits with 1 if the object is not Ready')
   .argument('<object...>', 'kind and name, as for kubectl: pod web-0, deploy/web, vsub/web')
   .option('-n, --namespace <name>', 'namespace of the object (default: that of the context)')
   .action(async (words: readonly string[], flags: WhyFlags) =>
@@ -360,7 +360,7 @@ const tools = { command, run, runTidily, timeout, seconds, port };
 addClusterCommands(tools);
 addConnectCommands(tools);
 
-command('version', 'print the versions of this command and of the installation').action(
+command('version', 'print the version of this tool, and the version of Subnetes in the cluster').action(
   run<ClusterFlags & { readonly output: Format }>(async (flags) =>
     (await import('./commands/version.ts')).version(flags),
   ),

@@ -48,7 +48,7 @@ export function createMetrics(program: string, lagEveryMs = 10): Metrics {
     }),
     epoch: new Gauge({
       name: 'subnetes_leader_epoch',
-      help: 'Number of the leadership term that this process won. It increases with each new leader',
+      help: 'Sequence number of the leader election that this process won. The number increases with each new leader',
       registers: [registry],
     }),
   };

@@ -20,7 +20,7 @@ export function section({ title, suite, place, minutes, outcomes }: PartResult):
   const list = (heading: string, text: string): readonly string[] => (text === '' ? [] : [`### ${heading}`, text]);
   return [
     `## ${title}`,
-    `${suite}: ${place}. It ran for ${minutes} minutes.`,
+    `These tests come from ${suite}, and took ${minutes} minutes. The test cluster used ${place}.`,
     groupTable(outcomes),
     ...list('Failed', failureList(outcomes)),
     ...list('Skipped', skipList(outcomes)),

@@ -11,7 +11,7 @@ const exclusions: readonly Exclusion[] = [
   {
     pattern: /should handle load balancer cleanup finalizer/,
     reason:
-      "cannot pass: it waits for the finalizer of a cloud's service controller. Subnetes sets none, because a pool has nothing " +
+      "cannot pass: it waits for the finalizer of a cloud's service controller. Subnetes sets no finalizer, because it has nothing " +
       'to clean up outside the cluster',
   },
   { pattern: /\[Provider:GCE\]/, reason: "needs Google's cloud" },
@@ -27,7 +27,7 @@ const exclusions: readonly Exclusion[] = [
   },
   {
     pattern: /work after restarting apiserver/,
-    reason: 'restarts the API server as a static pod; here it is a process (make test restarts it under traffic)',
+    reason: 'needs the API server to be a static pod, not a plain process. make test covers API server restarts',
   },
   {
     pattern: /^\[Feature:PerformanceDNS\]/,

@@ -51,7 +51,7 @@ export async function onNodes(nodes: number, log: Log, work: (place: Place) => P
     );
     await Promise.all([provideLoadBalancers(cluster), startDns(bed)]);
     const datapath = kernelDatapath ? "the kernel's datapath" : 'the userspace datapath';
-    const description = `${nodes} nodes on one kernel, ${datapath}, OVN ${bed.ovn.version}`;
+    const description = `${nodes} nodes that share one machine's kernel, ${datapath}, and OVN ${bed.ovn.version}`;
     await work({ bed, nodes, kubeconfig: await kubeconfigOf(bed), description });
   } finally {
     await cluster.down();
@@ -85,7 +85,7 @@ export async function onServers(
     if (code !== 0) throw new Error(`subnetes install failed:\n${stderr}`);
     await startDns(bed);
     const linux = await servers[0]?.shell('uname -r');
-    const description = `2 guests with User-Mode Linux ${linux}, the kernel's datapath, \`subnetes install\` with the bundled OVN`;
+    const description = `2 virtual machines (User-Mode Linux ${linux}), Open vSwitch's kernel datapath, and the OVN that \`subnetes install\` deploys`;
     await work({ bed, nodes: servers.length, kubeconfig: await kubeconfigOf(bed), description });
   } finally {
     await bed.down();

@@ -49,14 +49,14 @@ export async function commandsPage(): Promise<readonly string[]> {
     const purpose = plain(command.description()).replace(/^./, (first) => first.toUpperCase());
     return [
       `## ${command.name()}`,
-      `${purpose}.${hasCommon ? ' This command takes the [common flags](#common-flags).' : ''}`,
+      `${purpose}.${hasCommon ? ' This command also accepts the [flags that most `subnetes` commands share](#common-flags).' : ''}`,
       fenced('text', `${help.commandUsage(command)}\n${examplesOf(command)}`),
       ...(rows.length === 0 ? [] : [table(['argument or flag', 'meaning'], rows)]),
     ];
   };
   return [
     '# Commands',
-    '`subnetes` also runs as `kubectl subnetes`. [The installation guide](../install/install.md#one-command) says how to get it.',
+    'You can run the command-line tool `subnetes` directly, or as the kubectl plugin `kubectl subnetes`. [The installation guide](../install/install.md#one-command) says how to get the tool.',
     '## Common flags',
     table(['flag', 'meaning'], common),
     ...commands.flatMap(section),

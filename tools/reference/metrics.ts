@@ -59,7 +59,7 @@ function tableOf(registry: Registry): string {
 export function metricsPage(): readonly string[] {
   return [
     '# Metrics',
-    'The controller and the agents serve `/metrics` only on loopback, until you [open it for Prometheus](../install/install.md#monitoring). Each series has the label `program`, which names the program that exports it. ' +
+    'By default, the controller and the agents serve `/metrics` only on loopback. To let Prometheus scrape them, [set another listen address](../install/install.md#monitoring). Each series has the label `program`, which names the program that exports it. ' +
       'Both programs also export the usual `process_*` and `nodejs_*` metrics. See also [the alerts](../../operator/monitoring/README.md).',
     '## Both programs',
     tableOf(createMetrics('reference').registry),

@@ -72,7 +72,7 @@ export function portsPage(): readonly string[] {
   const head = ['port', 'on', 'from', 'for'];
   return [
     '# Ports',
-    '[Requirements](../install/requirements.md#ports) has the commands that open these ports in ufw and firewalld. In the tables below, "database nodes" means all nodes that are eligible to run the OVN databases.',
+    'This page lists the ports that Subnetes uses. [The installation requirements](../install/requirements.md#ports) include the commands that open these ports in ufw and firewalld. In the tables below, "database nodes" means all nodes that are eligible to run the OVN databases.',
     '## Open in every cluster',
     table(head, always),
     '## Open for a feature',

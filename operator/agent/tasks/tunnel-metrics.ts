@@ -13,13 +13,13 @@ export function probeMetrics(registry: Registry): ProbeObserver {
   const registers = [registry];
   const probes = new Counter({
     name: 'subnetes_tunnel_probes_total',
-    help: 'Test packets that the agent sent through the tunnels to other nodes. It sends a small packet only after a full-size packet was lost',
+    help: 'Test packets that the agent sent through the tunnels to other nodes. The agent normally sends full-size packets. If one is lost, it sends a small packet to tell an MTU problem from a broken tunnel',
     labelNames: ['size', 'result'],
     registers,
   });
   const peers = new Gauge({
     name: 'subnetes_tunnel_peers',
-    help: 'Nodes to which the agent sends test packets through the tunnels. The label loses says which packets are lost: nothing, large or all',
+    help: 'Number of nodes to which the agent sends test packets through the tunnels. The label "loses" groups these nodes by packet loss: "nothing", "large" (only large packets are lost) or "all"',
     labelNames: ['loses'],
     registers,
   });
