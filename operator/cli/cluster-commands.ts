@@ -67,7 +67,7 @@ export function addClusterCommands({ command, run, runTidily, timeout, seconds, 
       )(flags),
     );
 
-  command('northbound', 'show the rows that implement a Subnetes resource in the OVN northbound database')
+  command('northbound', 'show the rows of a pod, Service or other object in the OVN northbound database')
     .argument('<object...>', 'kind and name: pod web-0, svc/db, vsub/web')
     .option(...namespace)
     .action(async (words: readonly string[], flags: NorthboundFlags) =>
