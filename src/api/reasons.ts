@@ -71,7 +71,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['needsCure', 'starting'],
     meaning: 'The controller has not processed this resource yet.',
-    cure: 'Wait a moment. If this stays, check whether the controller runs: kubectl -n subnetes-system get pods,leases.',
+    cure: 'Wait a moment. If this state lasts, check whether the controller runs: kubectl -n subnetes-system get pods,leases.',
   },
   {
     reason: 'Invalid',
@@ -109,7 +109,7 @@ export const reasonEntries = [
     kinds: ['Vpc', 'VpcPeering', 'Subnet', 'Gateway', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      "One of the object's address ranges overlaps a range that is already in use. That range is in the same Vpc, or in another network that the nodes route to.",
+      "One of the object's address ranges overlaps a range that is already in use. The conflicting range is either in the same Vpc, or in another network to which the nodes have a route.",
     cure: 'Choose another range, or delete the resource that the message names.',
   },
   {
@@ -147,8 +147,9 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['Vpc'],
     endedBy: 'person',
-    meaning: 'Another Vpc already uses the same name for its interface on the nodes (nodeAttachment.interface).',
-    cure: 'Choose another interface name, for example ovn1. If the message says so, also change nodeAttachment.cidrs.',
+    meaning:
+      'Each Vpc that is connected to the nodes needs its own interface on them, and another Vpc already uses the name in nodeAttachment.interface.',
+    cure: "Choose another interface name, for example ovn1. The condition's message says whether you must also choose other address ranges in nodeAttachment.cidrs.",
   },
   {
     reason: 'DefaultExists',
@@ -186,7 +187,7 @@ export const reasonEntries = [
     kinds: ['IP', 'Gateway'],
     endedBy: 'person',
     meaning:
-      "The requested address is reserved. It may be the Subnet's network, broadcast or router address. It may also belong to an address pool for other pods, or be needed to connect nodes that do not run Subnetes.",
+      "The requested address is reserved. It may be the Subnet's network, broadcast or router address. It may also be in an address pool for other pods, or be set aside for the VXLAN connection to nodes that do not run Subnetes.",
     cure: 'Choose another address.',
   },
   {
@@ -213,7 +214,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['IP'],
     endedBy: 'person',
-    meaning: 'A host on the physical network has the address.',
+    meaning: 'Another host on the physical network already uses the address of this IP object.',
     cure: 'Give that host another address, or choose another one for this IP. The node checks every minute whether the address has become free.',
   },
   {
@@ -270,7 +271,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       'The namespace has reached a limit that the network admin set, such as limits.addressesPerNamespace of a Subnet.',
-    cure: 'Delete what the namespace does not use, or ask the network admin to raise the limit.',
+    cure: 'Delete unused objects in the namespace, or ask the network admin to raise the limit.',
   },
   {
     reason: 'RefusedInBackup',
@@ -279,7 +280,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'IP', 'Gateway', 'LoadBalancerIPPool', 'VpcPeering', 'VpcClaim'],
     endedBy: 'person',
     meaning:
-      'The object was restored from a backup. When the backup was taken, another object owned the address or range that this object requests.',
+      'The object was restored from a backup. It was already rejected when the backup was taken, because another object owned the address or range that it requests. It stays rejected, because that owner may still be restored.',
     cure: 'Restore the other object too, or remove the annotation subnetes.io/backup from this object.',
   },
   {
@@ -289,7 +290,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'person',
     meaning:
-      "The pod's namespace has the label subnetes.io/vpc-class, so its pods must use a network that a VpcClaim requests. No such VpcClaim exists, so the pods wait.",
+      "The pod's namespace has the label subnetes.io/vpc-class, so its pods must use a network of their own, which you request with a VpcClaim. No such VpcClaim exists, so the pods wait for an address.",
     cure: 'Create a VpcClaim in the namespace.',
   },
   {
@@ -301,7 +302,7 @@ export const reasonEntries = [
     traits: ['mayBeElsewhere'],
     meaning:
       "The namespace lacks the label subnetes.io/vpc-class, or the label's value has changed since the VpcClaim got its network.",
-    cure: 'Ask the network admin to label the namespace.',
+    cure: 'Ask the network admin to set this label to the name of the VpcClass that the namespace should use.',
   },
   {
     reason: 'RangeTaken',
@@ -311,7 +312,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       "The VpcClaim requests a range in spec.allocated that another network already uses. The reason also appears if a Subnet can't be widened because another network uses the adjacent addresses.",
-    cure: 'Remove spec.allocated, or add a Subnet instead of widening one.',
+    cure: 'Remove spec.allocated, so that the controller chooses a free range. If you tried to widen a Subnet, add another Subnet instead.',
   },
   {
     reason: 'NameTooLong',
@@ -349,7 +350,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'Gateway'],
     endedBy: 'person',
     meaning:
-      'A field such as vlan needs a NIC on a physical network, but the ProviderNetwork has routed: true and so uses no NIC.',
+      "The object sets a field, such as vlan, that needs a NIC on a physical network. But the ProviderNetwork names no NIC, because it sends traffic through the nodes' routing tables (routed: true).",
     cure: 'Remove the field that the message names, or use a ProviderNetwork with NICs.',
   },
   {
@@ -359,7 +360,7 @@ export const reasonEntries = [
     kinds: ['Subnet', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      'The Vpc is not connected to the nodes (it has no nodeAttachment), but one of its Subnets needs that connection. A Subnet needs it if traffic leaves through the nodes without SNAT (egress.mode Distributed with snat: Disabled). The Subnet that the NetworkConfig names in hybridOverlay.subnet needs it too, and must also have an IPv4 range.',
+      'The Vpc is not connected to the nodes (it has no nodeAttachment), but one of its Subnets needs that connection. A Subnet needs the connection if its traffic leaves through the nodes without SNAT (egress.mode Distributed with snat: Disabled). If the NetworkConfig names a Subnet in hybridOverlay.subnet, that Subnet needs both the connection to the nodes and an IPv4 range.',
     cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode or hybridOverlay.subnet.',
   },
   {
@@ -389,7 +390,7 @@ export const reasonEntries = [
     kinds: ['MirrorSession'],
     endedBy: 'person',
     meaning:
-      'Another MirrorSession, or mirroring.nodeMirror of the NetworkConfig, sends its copies to the same interface. The reason also appears if another MirrorSession copies the same pods to the same destination.',
+      'The node interface to which this session would send its copies is already in use, either by another MirrorSession or by mirroring.nodeMirror of the NetworkConfig. The reason also appears if another MirrorSession copies the same pods to the same destination.',
     cure: 'Create a session with another interface, for example mirror1, or delete the session that the message names.',
   },
   {
@@ -433,8 +434,8 @@ export const reasonEntries = [
     kinds: ['BGPPeer'],
     endedBy: 'person',
     meaning:
-      'A pool or Subnet in spec.announce is unsuitable for BGP, for example because its pods could not reply from their own addresses. The nodes skip that entry, and announce the other entries.',
-    cure: "Change the Subnet's egress as the message says, or remove the entry.",
+      "A LoadBalancerIPPool or Subnet in spec.announce cannot be announced by BGP. This happens, for example, if a Subnet's egress settings keep its pods from replying to external hosts with their own source addresses. The nodes skip that entry, and announce the other entries.",
+    cure: "Change the Subnet's spec.egress as the message says, or remove the entry from spec.announce.",
   },
   {
     reason: 'AnnouncementOverlaps',
@@ -499,7 +500,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       "Subnetes can't make one of the Services in the Vpc's spec reachable. The Service has no ClusterIP, or its endpoints are in the wrong network.",
-    cure: 'List only Services that have a ClusterIP. If you list a Service in clusterServices, its endpoints must be on nodes or in a Vpc that is connected to the nodes (nodeAttachment). If you list it in servicesForNodes, all its endpoints must be in this Vpc.',
+    cure: 'List only Services that have a ClusterIP. If you list a Service in clusterServices, the nodes must be able to reach its endpoints. The endpoints must therefore be the nodes themselves, or pods in a Vpc that is connected to the nodes (nodeAttachment). If you list it in servicesForNodes, all its endpoints must be in this Vpc.',
   },
   {
     reason: 'ServiceHasEndpoints',
@@ -509,7 +510,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       "Subnetes can't manage the endpoints of a Service in spec.services, because the Service has a selector or the type ExternalName.",
-    cure: 'Create the Service again without a selector, or remove the entry.',
+    cure: 'Create the Service again without a selector, or remove it from spec.services.',
   },
   {
     reason: 'ServiceOverlaps',
@@ -558,7 +559,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       "A floating IP can't forward traffic to this pod, because the pod's Subnet has egress.mode None, which forbids all traffic with the outside.",
-    cure: 'Choose another target, or ask the network admin for another egress.mode.',
+    cure: "Choose another pod for the floating IP, or ask the network admin to change the Subnet's egress.mode.",
   },
   {
     reason: 'AnswersElsewhere',
@@ -568,7 +569,7 @@ export const reasonEntries = [
     endedBy: 'person',
     meaning:
       "A floating IP can't forward traffic to a pod on a physical network, because the pod's replies go to the physical router instead of the Gateway.",
-    cure: "Use the pod's own address from outside, or choose another target.",
+    cure: "Let external clients connect directly to the pod's own address, or choose another pod for the floating IP.",
   },
   {
     reason: 'NoGateway',
@@ -605,7 +606,7 @@ export const reasonEntries = [
     kinds: ['NodeNetwork'],
     endedBy: 'person',
     meaning: 'The address in spec.tunnel.address is not configured on any interface of the node.',
-    cure: "Write an address of the node, or remove the field to use the Node's InternalIP.",
+    cure: "Set the field to one of the node's addresses, or remove the field to use the Node's InternalIP.",
   },
   {
     reason: 'Programmed',
@@ -619,7 +620,7 @@ export const reasonEntries = [
     type: 'Programmed',
     status: 'True',
     meaning:
-      "The current spec can't be applied, so the last working configuration stays in effect. The condition's observedGeneration says which version of the spec that is.",
+      "The current spec can't be applied, so the last working configuration stays in effect. The condition's observedGeneration says which version of the spec is still in effect.",
     cure: 'See the conditions Accepted and ResolvedRefs for the cause.',
   },
   {
@@ -719,8 +720,8 @@ export const reasonEntries = [
     severity: 'risk',
     traits: ['withoutEffect'],
     meaning:
-      'The peering works, except for one range. That range overlaps a network that the other Vpc already reaches, or does not belong to any Subnet.',
-    cure: 'Replace the Subnet by one with another range, or correct cidrs and peerCidrs.',
+      "The peering works, but one Vpc cannot reach one of its peer's address ranges. Either the Vpc already reaches another network that overlaps this range, or the range belongs to no Subnet.",
+    cure: 'Replace the overlapping Subnet by a Subnet with another range, or correct the ranges in spec.cidrs and spec.peerCidrs of the VpcPeering.',
   },
   {
     reason: 'Exhausted',
@@ -729,8 +730,8 @@ export const reasonEntries = [
     kinds: ['Subnet', 'VpcClass', 'VpcClaim'],
     severity: 'risk',
     meaning:
-      'Running pods work, but the Subnet or one of its address pools has no free address. On a VpcClass, this reason means that no free range is left for new Subnets. New VpcClaims are then rejected with the same reason.',
-    cure: 'Widen spec.cidrs or create a second Subnet, as the message says, or add ranges to the pool.',
+      'Running pods work, but the Subnet or one of its address pools has no free address. On a VpcClass, this reason means that no free range is left for new Subnets. The controller then rejects new VpcClaims, which also report Exhausted.',
+    cure: 'If a Subnet is full, widen its spec.cidrs or create a second Subnet, as the message says. If an address pool is full, add ranges to the pool.',
   },
   {
     reason: 'AwaitingPeer',
@@ -747,7 +748,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['Subnet', 'VpcClaim'],
     meaning:
-      'The network works, but some of the selected pods still run in another Vpc, because they started before this network existed. The separate condition PodsElsewhere names these pods.',
+      'The network works, but some of the selected pods still run in another Vpc, because they started before this network existed. The object has an additional condition of type PodsElsewhere, whose message names these pods.',
     cure: 'Recreate the pods that the message names.',
   },
   {
@@ -769,7 +770,7 @@ export const reasonEntries = [
     traits: ['stallsAtOnce'],
     meaning:
       'Some pods started just before this object was created, and so run in the wrong Vpc. Subnetes does not evict these pods. The network works for all other pods.',
-    cure: 'Recreate the pods that the message names. To make future pods wait for their own Subnet, give their namespace the label subnetes.io/default-subnet: never.',
+    cure: 'Recreate the pods that the message names. To make future pods wait for their own Subnet instead of starting in the default Subnet, give their namespace the label subnetes.io/default-subnet: never.',
   },
   {
     reason: 'PortUp',
@@ -799,7 +800,7 @@ export const reasonEntries = [
     traits: ['portWasUp'],
     meaning:
       "The pod's interface is connected, but the kubelet's HTTP, TCP and gRPC probes can't reach the pod, because the node lacks a feature that it needs to probe pods in a private Vpc.",
-    cure: 'Use exec probes, or connect the nodes to the Vpc with spec.nodeAttachment. To learn what the node lacks for these probes, see status.privateProbes of its NodeNetwork.',
+    cure: 'Use exec probes, or connect the nodes to the Vpc with spec.nodeAttachment. Some nodes can deliver probes even without a route, and status.privateProbes of the NodeNetwork says why this node cannot.',
   },
   {
     reason: 'Reserved',
@@ -823,7 +824,7 @@ export const reasonEntries = [
     status: 'True',
     kinds: ['SecurityGroup'],
     meaning:
-      'An egress rule lists the ClusterIP of a Service, which never matches. OVN replaces the ClusterIP with the address of an endpoint before it checks the rules.',
+      'An egress rule lists the ClusterIP of a Service, but no packet can match that address. OVN replaces the ClusterIP with the address of an endpoint before it checks the rules.',
     cure: "In the rule, name a SecurityGroup that contains the Service's pods, or list the addresses of the Service's endpoints.",
   },
   {
@@ -984,7 +985,7 @@ export const reasonEntries = [
     type: 'Ready',
     status: 'True',
     kinds: ['IP'],
-    meaning: 'A Gateway translates the floating address to a pod.',
+    meaning: 'The floating IP works: a Gateway forwards traffic for this external address to the pod.',
     cure: '',
   },
   {
@@ -1002,7 +1003,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['needsCure', 'fromNodes', 'starting'],
     meaning: "Some nodes have not applied the object's configuration yet.",
-    cure: 'Wait. If this stays, see the NodeNetworks that are not ready.',
+    cure: 'Wait. If this state lasts, read the conditions of the NodeNetwork objects that are not Ready.',
   },
   {
     reason: 'NodeUnreachable',
@@ -1010,8 +1011,8 @@ export const reasonEntries = [
     status: 'Unknown',
     endedBy: 'time',
     traits: ['needsCure', 'portWasUp'],
-    meaning: "The pod's node does not answer.",
-    cure: 'See the Node that the message names.',
+    meaning: "The pod's node is not Ready, so the state of the pod's interface is unknown.",
+    cure: 'Check the state of the Node that the message names.',
   },
   {
     reason: 'InUse',
@@ -1029,7 +1030,7 @@ export const reasonEntries = [
     kinds: ['IP'],
     endedBy: 'time',
     meaning: "The node has not connected the pod's interface yet.",
-    cure: "If this stays, see the node's NodeNetwork and kubectl describe pod.",
+    cure: "If this state lasts, check the conditions of the node's NodeNetwork object, and run kubectl describe pod.",
   },
   {
     reason: 'PortDown',
@@ -1039,7 +1040,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['portWasUp'],
     meaning: "The pod's interface is no longer connected to the network.",
-    cure: "See the node's NodeNetwork.",
+    cure: "Check the conditions of the NodeNetwork object that is named after the pod's node.",
   },
   {
     reason: 'MACMismatch',
@@ -1050,7 +1051,7 @@ export const reasonEntries = [
     traits: ['portWasUp'],
     meaning:
       "The VirtualMachine's macAddress differs from the MAC address in its IP object, so the anti-spoofing check drops the guest's packets.",
-    cure: 'Restart the machine with a macAddress that is free. If you wrote spec.mac in the IP, make the two equal.',
+    cure: 'Give the VirtualMachine a macAddress that is not in use, and restart it. If you set spec.mac in the IP object, use the same value for macAddress.',
   },
   {
     reason: 'PodHasOtherAddress',
@@ -1079,7 +1080,7 @@ export const reasonEntries = [
     endedBy: 'time',
     traits: ['needsCure', 'starting'],
     meaning: 'The Service in snatService has no external address yet.',
-    cure: 'See the events of the Service. The Service needs a LoadBalancerIPPool whose spec.subnet is the Subnet from which the Gateways get their external addresses.',
+    cure: "See the events of the Service. The Service must get its external address from the same Subnet as the Egress's Gateways, so it needs a LoadBalancerIPPool that names this Subnet in spec.subnet.",
   },
   {
     reason: 'NoGatewayReady',
@@ -1139,7 +1140,7 @@ export const reasonEntries = [
     kinds: ['Gateway'],
     endedBy: 'person',
     meaning:
-      "Your routers need a route to this Gateway, because its ProviderNetwork has routed: true. But no BGPPeer announces the Subnet that contains the Gateway's addresses.",
+      "This Gateway is reachable only through its node (routed: true in the ProviderNetwork), so your routers need a route to it. But no BGPPeer announces the Subnet that contains the Gateway's addresses.",
     cure: 'Add that Subnet to spec.announce of a BGPPeer. If your routers use static routes instead, set staticRoutes: true in the ProviderNetwork.',
   },
   {
@@ -1183,7 +1184,7 @@ export const reasonEntries = [
     traits: ['offerUnheard'],
     meaning:
       "The other cluster's API server refuses the token. Traffic between the clusters continues, using the settings that were last read from that server.",
-    cure: 'Run subnetes connect again.',
+    cure: 'Run the command subnetes connect again to set up the credentials for the other cluster.',
   },
   {
     reason: 'WrongCluster',
@@ -1231,7 +1232,7 @@ export const reasonEntries = [
     kinds: ['RemoteCluster', 'VpcPeering'],
     endedBy: 'person',
     meaning:
-      'A node of the other cluster has the same address as a node of this cluster or of a third cluster. Subnetes therefore creates no tunnel to it.',
+      "A node of the other cluster has the same address as a node of this cluster or of a third cluster. Subnetes therefore creates no tunnel to the other cluster's node.",
     cure: "In the other cluster, write a unique address into spec.tunnel.externalAddress of that node's NodeNetwork.",
   },
   {
@@ -1298,8 +1299,9 @@ export const reasonEntries = [
     kinds: ['ProviderNetwork', 'FlowExport'],
     endedBy: 'person',
     traits: ['fromNodes'],
-    meaning: 'Some selected nodes have failed to connect to the physical network, or to set up the flow export.',
-    cure: 'See status.failing, and correct the interface or the nodeSelector.',
+    meaning:
+      'Some nodes could not connect to the physical network (for a ProviderNetwork), or could not start exporting flow records (for a FlowExport). The reason also appears if the object selects no node.',
+    cure: "Find the cause in the condition's message, or in status.failing of a ProviderNetwork. Then correct the interface or the nodeSelector.",
   },
   {
     reason: 'Expired',
@@ -1425,7 +1427,7 @@ export const reasonEntries = [
     kinds: ['NetworkConfig'],
     severity: 'risk',
     meaning:
-      'The hybrid overlay, which uses VXLAN to reach hosts that do not run Subnetes, could not connect some nodes or VXLAN endpoints, or could not apply their latest settings. All other nodes and endpoints work.',
+      'The hybrid overlay uses VXLAN to reach hosts that do not run Subnetes. Some of these hosts could not be connected, or their latest settings could not be applied. The connections to all other hosts work.',
     cure: 'Follow the messages in status.hybridOverlay.omitted.',
   },
   {
@@ -1446,7 +1448,8 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 20,
     traits: ['needsCure', 'refusesPods'],
-    meaning: 'Encryption is enforced, and the node cannot encrypt. It gets no pods and no Gateway.',
+    meaning:
+      'Encryption is enforced, and the node cannot encrypt. Subnetes therefore connects no new pods on this node, and runs no Gateway on it.',
     cure: 'Make sure that the node has the kernel module wireguard, and that Open vSwitch uses the kernel datapath without hardware offload. Otherwise remove the node from the cluster.',
   },
   {
@@ -1479,8 +1482,8 @@ export const reasonEntries = [
     endedBy: 'time',
     rank: 70,
     traits: ['needsCure'],
-    meaning: 'Open vSwitch is switching to DPDK or back.',
-    cure: 'Wait a moment. If this stays, see kubectl -n subnetes-system describe pods -l app.kubernetes.io/component=openvswitch-dpdk.',
+    meaning: 'Open vSwitch on the node is turning DPDK on or off.',
+    cure: 'Wait a moment. If this state lasts, run kubectl -n subnetes-system describe pods -l app.kubernetes.io/component=openvswitch-dpdk.',
   },
   {
     reason: 'HugePagesMissing',
@@ -1510,7 +1513,7 @@ export const reasonEntries = [
     endedBy: 'person',
     rank: 70,
     meaning:
-      "The node cannot apply spec.dpdk. The obstacle can be the installed Open vSwitch, the node's CPUs, its connections to physical networks, or encryption between nodes.",
+      "The node cannot apply spec.dpdk. For example, spec.dpdk lists a CPU that is not available, or encryption between nodes is on. The installed Open vSwitch or the node's connections to physical networks can also rule out DPDK.",
     cure: 'Do what the message says, or remove spec.dpdk.',
   },
   {
