@@ -262,7 +262,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       hostRoutes:
                         type: boolean
-                        description: Makes each node announce a host route for each of its own pods in the announced Subnet, in addition to the Subnet's ranges.
+                        description: If true, a node announces not only the Subnet's ranges, but also a host route for each of the Subnet's pods that runs on this node.
                       communities:
                         type: array
                         description: The BGP communities that the nodes attach to the routes of this entry.
@@ -406,7 +406,7 @@ spec:
                     maxLength: 4096
                 nodes:
                   type: integer
-                  description: How many nodes are selected.
+                  description: The number of nodes that this BGPPeer selects.
                   minimum: 0
                 sessions:
                   type: string
@@ -418,7 +418,7 @@ spec:
                   minimum: 0
                 learnt:
                   type: integer
-                  description: The largest number of routes that one node has accepted.
+                  description: The number of BGP routes that a node has accepted from the routers. If the number differs between nodes, the field shows the largest.
                   minimum: 0
                 prefixes:
                   type: array
@@ -447,7 +447,7 @@ spec:
                         maxLength: 64
                       reason:
                         type: string
-                        description: Why the session does not work. The field is absent until the node has reported.
+                        description: Why the session does not work. The field is absent until the node has reported the state of the session.
                         maxLength: 63
                       lastResort:
                         type: boolean
@@ -483,7 +483,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: Which nodes announce the ranges of the pool or Subnet. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
+                        description: Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
                         enum:
                           - Nodes
                           - Gateways
@@ -494,7 +494,7 @@ spec:
                         maximum: 16777215
                       gateways:
                         type: array
-                        description: "The Gateways that carry the outgoing traffic of the announced Subnet. The list has only Gateways that forward through their node's routing table (routed: true in the ProviderNetwork)."
+                        description: "The Gateways that carry the outgoing traffic of the announced Subnet. A Gateway is listed only if it has no NIC of its own, and its node routes the traffic for it (routed: true in the ProviderNetwork)."
                         maxItems: 8
                         items:
                           type: string

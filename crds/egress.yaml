@@ -240,7 +240,7 @@ spec:
                   properties:
                     namespace:
                       type: string
-                      description: The namespace of the Service, for example kube-system.
+                      description: The namespace of the Service.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -248,7 +248,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     name:
                       type: string
-                      description: The name of the Service, for example kube-dns.
+                      description: The name of the Service.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -259,7 +259,7 @@ spec:
                     - name
                 snatAddresses:
                   type: array
-                  description: The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Choose them from spec.external.addresses of the listed Gateways. The default is the first address of each Gateway.
+                  description: The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Each address must be in spec.external.addresses of a Gateway that this Egress lists. By default, each Gateway uses the first of its external addresses.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -382,7 +382,7 @@ spec:
                   properties:
                     selected:
                       type: integer
-                      description: The number of running pods that this Egress selects. Only pods in the same Vpc as its Gateways count.
+                      description: The number of running pods that this Egress selects. A pod is counted only if it is in the same Vpc as the Gateways that the Egress lists.
                       minimum: 0
                     shadowed:
                       type: integer

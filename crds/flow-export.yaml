@@ -70,7 +70,7 @@ spec:
                     - NetFlow
                 collectors:
                   type: array
-                  description: The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
+                  description: The servers that collect the flow records. Each node sends all its records to every collector over UDP, with the node's own address as the source.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -160,13 +160,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop. Each such record identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
+                  description: What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: Exports only the traffic of pods in these Vpcs. If spec.content is Traffic, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
+                  description: "Exports only the traffic of pods in these Vpcs. If you export forwarded flows (spec.content: Traffic), filtering by Vpc costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward."
                   minItems: 1
                   maxItems: 64
                   items:

@@ -123,7 +123,7 @@ spec:
                           message: "holds an address twice: write each once"
                     nextHops:
                       type: array
-                      description: The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the router addresses (spec.gateways) of the Subnet that external.subnet names.
+                      description: The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the routers of its physical network. It reads their addresses from spec.gateways of the Subnet in external.subnet.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -141,7 +141,7 @@ spec:
                       x-kubernetes-list-type: set
                     bfd:
                       type: string
-                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address.
+                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses.
                       default: Disabled
                       enum:
                         - Enabled
@@ -160,7 +160,7 @@ spec:
                       message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
-                  description: Which node performs the NAT between a floating IP and a pod's own address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs it, if that node has a NIC that is reserved for the Gateway's physical network. The NAT always stays on the Gateway's node for virtual machines. It also stays there for the endpoints of a LoadBalancer Service whose traffic enters through this Gateway.
+                  description: Which node performs the NAT between a pod's external address (floating IP) and its internal address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs the NAT, provided that it has a NIC on the Gateway's physical network and does not use that NIC for its own traffic. Even with Distributed, the Gateway's node performs the NAT for virtual machines and virtual IPs. If a LoadBalancer Service receives its traffic through this Gateway, the Gateway's node performs the NAT for that Service's pods too.
                   default: Centralized
                   enum:
                     - Centralized
@@ -387,7 +387,7 @@ spec:
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: The Gateway's external addresses. The addresses that SNAT uses by default come first. If spec.external.nodeAddress is true, the list has the InternalIPs of the node that currently runs the Gateway.
+                  description: The Gateway's external addresses. The list starts with the default source addresses for outgoing traffic (SNAT). If spec.external.nodeAddress is true, the list has the InternalIPs of the node that currently runs the Gateway.
                   maxItems: 8
                   items:
                     type: string
@@ -400,7 +400,7 @@ spec:
                   maxLength: 253
                 link:
                   type: integer
-                  description: An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
+                  description: An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. The number never changes, and Subnetes uses it to calculate the IP addresses at the ends of that connection.
                   minimum: 0
                   maximum: 4095
                 standby:

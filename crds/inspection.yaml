@@ -45,7 +45,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace asks for a packet's path, subnetes northbound for an object's rows in OVN's database, and subnetes flows for new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it.
+          description: An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace uses it to ask for a packet's path. The command subnetes northbound asks for an object's rows in OVN's database, and the command subnetes flows asks for a log of new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it.
           properties:
             apiVersion:
               type: string
@@ -355,7 +355,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     total:
                       type: integer
-                      description: The number of connections so far, including those that rate limits kept out of the log.
+                      description: The number of connections that the nodes have observed so far. Logging is rate-limited, and this number also counts the connections that were not logged.
                       minimum: 0
                     batch:
                       type: string

@@ -121,14 +121,14 @@ spec:
                       message: "can't be changed: create another IP for the other interface"
                 floating:
                   type: boolean
-                  description: "Makes this object a floating IP: an address on a physical network (a Subnet of type External) at which external hosts reach the pod in spec.target. A Gateway performs one-to-one NAT between the floating IP and the pod's own address."
+                  description: Makes this object a floating IP, which is an address at which external hosts reach the pod in spec.target. The address comes from a physical network (a Subnet of type External). A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
                 virtual:
                   type: object
                   description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
                   properties:
                     podSelector:
                       type: object
-                      description: Selects the pods of this namespace that may hold the virtual IP. A pod can hold it only on an interface in the virtual IP's Subnet. An empty selector ({}) selects all pods.
+                      description: Selects the pods of this namespace that may hold the virtual IP. To hold the virtual IP, a pod must use an interface that is in the same Subnet as the virtual IP. An empty selector ({}) selects all pods.
                       properties:
                         matchLabels:
                           type: object
@@ -211,7 +211,7 @@ spec:
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more"
                 mac:
                   type: string
-                  description: The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
+                  description: The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the interface belongs to a virtual machine.
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -225,7 +225,7 @@ spec:
                   properties:
                     kind:
                       type: string
-                      description: The kind of object that gets the addresses. To forward a floating IP (an external address) to a virtual IP that moves between pods, write the kind IP and name the virtual IP's object. Only the controller may use the kinds Service, Gateway and Subnet.
+                      description: The kind of object that gets the addresses. The kind IP is for forwarding an external address (a floating IP) to an address that moves between pods (a virtual IP). In that case, set target.name to the name of the IP object that defines the virtual IP. Only the controller may use the kinds Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -235,7 +235,7 @@ spec:
                         - IP
                     name:
                       type: string
-                      description: The name of the target, in the namespace of this IP object. The target need not exist yet.
+                      description: The name of the pod or other object that gets the addresses. That object must be in the same namespace as this IP object, but need not exist yet.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -243,7 +243,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     uid:
                       type: string
-                      description: The uid of the target. Only the controller writes this field.
+                      description: The uid of the pod or other object that gets the addresses. Only the controller writes this field.
                       minLength: 1
                       maxLength: 64
                   required:
@@ -550,7 +550,7 @@ spec:
                   maxLength: 317
                 gateway:
                   type: string
-                  description: If this object is a floating IP or a LoadBalancer address, the field names the Gateway that receives traffic to that address. If this object is a pod's own address and the pod also has a floating IP, the field names the Gateway through which the pod's replies leave.
+                  description: If this IP object holds an external address of a pod (a floating IP) or of a LoadBalancer Service, the field names the Gateway that receives traffic to that address. A pod with a floating IP also has an IP object for its internal address. In that object, the field names the Gateway through which the pod's replies leave.
                   maxLength: 63
                 vpc:
                   type: string
@@ -558,7 +558,7 @@ spec:
                   maxLength: 63
                 holders:
                   type: array
-                  description: If this object is a virtual IP, the field shows which pod holds each of its addresses. The holder is the pod that most recently claimed the address by ARP or neighbour discovery. An address is not listed while none of the permitted pods holds it.
+                  description: If this object is a virtual IP, whose addresses move between pods, the field shows which pod currently holds each address. The holder is the pod that most recently claimed the address by ARP or neighbour discovery. An address is listed only while a pod that matches spec.virtual.podSelector holds it.
                   maxItems: 2
                   items:
                     type: object

@@ -234,7 +234,7 @@ spec:
                   description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: Quotas for each namespace. They apply to a pool that lists its addresses in spec.cidrs or spec.ranges. The default is no limit.
+                  description: Quotas for each namespace. They apply only if the pool lists its own addresses in spec.cidrs or spec.ranges, instead of taking them from a Subnet. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer

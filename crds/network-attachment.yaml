@@ -132,7 +132,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
+                  description: The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and its primary interface uses the device in spec.device, such as an SR-IOV virtual function.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'

@@ -109,7 +109,7 @@ spec:
                   properties:
                     agent:
                       type: string
-                      description: The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
+                      description: The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If you omit the field, Subnetes connects none of these nodes, and connects only the VXLAN devices that you list in hybridOverlay.endpoints.
                       enum:
                         - Flannel
                         - OVNKubernetes
@@ -124,7 +124,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     vni:
                       type: integer
-                      description: The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
+                      description: The VXLAN network identifier. The default is 4096, or 4097 if hybridOverlay.agent is OVNKubernetes.
                       minimum: 1
                       maximum: 16777215
                     port:
@@ -135,7 +135,7 @@ spec:
                       maximum: 65535
                     endpoints:
                       type: array
-                      description: VXLAN endpoints without a Node, such as hardware VTEPs.
+                      description: VXLAN endpoints that are not Kubernetes nodes, such as hardware VTEPs.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -152,7 +152,7 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           address:
                             type: string
-                            description: The IPv4 address to which nodes send VXLAN, and from which they accept it.
+                            description: The IPv4 address of the VXLAN endpoint. The nodes send VXLAN packets to this address, and accept VXLAN packets from it.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isIP(self)
@@ -164,7 +164,7 @@ spec:
                                 message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                           mac:
                             type: string
-                            description: The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
+                            description: The MAC address of the VXLAN endpoint. The nodes use it as the destination of the inner Ethernet frames.
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -210,7 +210,7 @@ spec:
                           message: "has one address twice: write one entry with all ranges of that endpoint"
                     clearTraffic:
                       type: string
-                      description: The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
+                      description: VXLAN traffic to nodes and devices that do not run Subnetes is never encrypted. To permit this traffic although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
                       enum:
                         - Allowed
                         - Denied
@@ -271,7 +271,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 joinCidrs:
                   type: array
-                  description: The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6.
+                  description: If a Vpc sets nodeAttachment, each node gets an address in that Vpc so that it can reach the pods. These addresses come from the ranges in this field, unless the Vpc sets its own nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6.
                   default:
                     - 100.64.0.0/16
                     - fd00:100:64::/112
@@ -299,7 +299,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 nodeLocalCidrs:
                   type: array
-                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs that are connected to the nodes (nodeAttachment). The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
                   maxItems: 16
                   items:
                     type: string
@@ -316,7 +316,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceCidrs:
                   type: array
-                  description: The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
+                  description: The ranges of all ServiceCIDRs of the cluster. If a Vpc is connected to the nodes (nodeAttachment), its Subnets must not overlap these ranges.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -338,48 +338,48 @@ spec:
                   x-kubernetes-list-type: atomic
                 quarantineSeconds:
                   type: integer
-                  description: How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free.
+                  description: How many seconds Subnetes waits before it gives a released address to another pod. If no other address is free, Subnetes reuses the released address at once.
                   default: 30
                   minimum: 0
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
+                  description: "How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect."
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
+                  description: Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+                  description: A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
                   enum:
                     - Evict
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
+                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
                   enum:
                     - Enabled
                     - Disabled
                 routedShortcut:
                   type: string
-                  description: Whether a node omits most OpenFlow rules of the Subnets in which it has no pod. This saves memory and CPU time, and does not change which packets are delivered. Only the bundled OVN 26.03 supports it. If omitted, the feature is on.
+                  description: With Enabled, a node that runs no pod of a Subnet skips most of the OpenFlow rules for that Subnet. This saves memory and CPU time, and does not change which packets are delivered. The feature works only with the build of OVN 26.03 that comes with Subnetes. If omitted, the feature is on.
                   enum:
                     - Enabled
                     - Disabled
                 connectionsPerPod:
                   type: integer
-                  description: The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
+                  description: The maximum number of conntrack entries for each pod interface. The limit works only on nodes where Open vSwitch uses the kernel datapath. The value 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
                   minimum: 0
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+                  description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -387,7 +387,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -395,7 +395,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -426,7 +426,7 @@ spec:
                       properties:
                         namespace:
                           type: string
-                          description: The namespace of the Service, for example kube-system.
+                          description: The namespace of the Service.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -434,7 +434,7 @@ spec:
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                         name:
                           type: string
-                          description: The name of the Service, for example kube-dns.
+                          description: The name of the Service.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -445,7 +445,7 @@ spec:
                         - name
                     clusterDomain:
                       type: string
-                      description: The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
+                      description: The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes derives DNS search domains from this domain, and sends them to virtual machines by DHCP. The default is cluster.local.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -453,7 +453,7 @@ spec:
                           messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
-                      description: "For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies."
+                      description: If a policy allows a domain name, Subnetes allows the addresses in the DNS responses for that name. An address stays allowed for this many seconds after the last response that contained it. If the response's TTL is longer, the TTL applies.
                       default: 3600
                       minimum: 60
                       maximum: 604800
@@ -490,7 +490,7 @@ spec:
                       maximum: 20
                 mirroring:
                   type: object
-                  description: Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
+                  description: Settings for traffic mirroring. They decide whether MirrorSessions may send copied packets to node interfaces and remote collectors. They can also mirror the traffic of all pods on selected nodes.
                   default:
                     nodeInterfaces: Denied
                   properties:
@@ -520,7 +520,7 @@ spec:
                       x-kubernetes-list-type: set
                     namespaceSelector:
                       type: object
-                      description: The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
+                      description: The namespaces whose MirrorSessions may send copied packets to node interfaces and remote collectors. The default is all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -580,11 +580,11 @@ spec:
                           x-kubernetes-list-type: atomic
                     nodeMirror:
                       type: object
-                      description: Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+                      description: Makes each selected node copy the packets of all its pods to a local interface, without a time limit. This mirror is off by default.
                       properties:
                         nodeSelector:
                           type: object
-                          description: Selects the nodes; an empty selector selects all.
+                          description: Selects the nodes that mirror the traffic of all their pods. An empty selector selects all nodes.
                           properties:
                             matchLabels:
                               type: object
@@ -644,7 +644,7 @@ spec:
                               x-kubernetes-list-type: atomic
                         interface:
                           type: string
-                          description: The name of the interface that shows the copies. No MirrorSession can use this name.
+                          description: The name of the interface on each node where you can capture the mirrored packets. No MirrorSession can use this name.
                           default: mirror0
                           maxLength: 32
                           x-kubernetes-validations:
@@ -704,7 +704,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     tlsSecret:
                       type: string
-                      description: The Secret in subnetes-system with ca.crt, tls.crt and tls.key for ssl endpoints.
+                      description: The name of the Secret that holds the certificates for TLS connections to the OVN databases. It must be in subnetes-system, and have the keys ca.crt, tls.crt and tls.key.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -794,7 +794,7 @@ spec:
                   properties:
                     phase:
                       type: string
-                      description: In the phase Starting, nodes encrypt traffic to the nodes that are ready for it. In Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
+                      description: How far the cluster has got in switching encryption on or off. In the phase Starting, a node encrypts only its traffic to nodes that can already decrypt it. In the phase Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
                       enum:
                         - Starting
                         - Enforced
@@ -802,7 +802,7 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when to continue.
+                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
                       minimum: 0
                     generations:
                       type: array
@@ -829,7 +829,7 @@ spec:
                       minimum: 0
                     earlierMtus:
                       type: array
-                      description: Previous values of encryption.mtu. The agents use them to recognize the routes on which they had set an MTU, and to update these routes.
+                      description: Previous values of status.encryption.mtu. The agents set that MTU on routes. After the MTU changes, they use this list to find and update the routes that still have an old value.
                       maxItems: 16
                       items:
                         type: integer
@@ -849,7 +849,7 @@ spec:
                         properties:
                           nodes:
                             type: array
-                            description: The names of the two nodes.
+                            description: The names of the two nodes between which encryption fails.
                             maxItems: 2
                             items:
                               type: string
@@ -870,11 +870,11 @@ spec:
                     - rotatedAt
                 hybridOverlay:
                   type: object
-                  description: The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
+                  description: The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while these connections (spec.hybridOverlay) are switched off.
                   properties:
                     subnet:
                       type: string
-                      description: The Subnet that contains the podCIDRs of all nodes, with or without Subnetes.
+                      description: The Subnet that contains the podCIDRs of all nodes, including the nodes that do not run Subnetes.
                       maxLength: 63
                     vni:
                       type: integer
@@ -890,7 +890,7 @@ spec:
                       maxLength: 32
                     peers:
                       type: array
-                      description: The connected nodes that do not run Subnetes, and the other connected VXLAN endpoints.
+                      description: The hosts that are currently connected to the pod network by plain VXLAN. A host is either a node that does not run Subnetes, or a device from spec.hybridOverlay.endpoints.
                       maxItems: 1000
                       items:
                         type: object
@@ -898,7 +898,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
+                            description: The name of the Node. A device from spec.hybridOverlay.endpoints appears as endpoint/NAME.
                             maxLength: 253
                           address:
                             type: string
@@ -940,7 +940,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
+                            description: The name of the Node. A device from spec.hybridOverlay.endpoints appears as endpoint/NAME.
                             maxLength: 253
                           reason:
                             type: string
@@ -986,7 +986,7 @@ spec:
                     - Report
                 loadBalancerCidrs:
                   type: array
-                  description: The ranges of the LoadBalancerIPPools whose traffic arrives at the nodes, at most 1024. A node drops a packet to these ranges unless it is for a Service.
+                  description: The address ranges of LoadBalancerIPPools, for those pools whose traffic is routed to the nodes instead of a Gateway. If a packet to these ranges matches no Service, the node drops it. The list has at most 1024 ranges.
                   maxItems: 1024
                   items:
                     type: string
@@ -995,7 +995,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
-                  description: When the cluster was upgraded to a release that can evict pods which started in the wrong network. Subnets and other objects that were created before this time never cause such an eviction, and stay Ready.
+                  description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time never cause an eviction, and stay Ready even if they have such pods.
                   format: date-time
                 defaultsCreated:
                   type: boolean

@@ -47,7 +47,7 @@ spec:
               properties:
                 names:
                   type: object
-                  description: The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The field is absent while the agent is not forwarding the pods' DNS queries.
+                  description: The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The agent sees the responses because it forwards the pods' DNS queries. While it does not forward queries, the field is absent.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -60,7 +60,7 @@ spec:
                     x-kubernetes-list-type: atomic
                 expired:
                   type: object
-                  description: The IP addresses that a policy allowed because of a DNS response, and whose time limit has passed. They are grouped by domain name. Open connections to these addresses continue, but new connections are denied.
+                  description: If a policy allows a domain name, the addresses in DNS responses for that name are allowed for a limited time. This field lists the addresses whose time has run out, grouped by domain name. Open connections to these addresses continue, but new connections are denied.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -131,7 +131,7 @@ spec:
                   minimum: -1
                 revision:
                   type: integer
-                  description: The revision of OVN's northbound database (NB_Global.nb_cfg) that allows traffic to the addresses from the recorded DNS responses. The node's agent holds back a DNS response until the node has applied this revision, so that the pod's first connection is not dropped.
+                  description: When a pod resolves a domain name that a policy allows, the controller adds the returned addresses to OVN's northbound database. This field is the database revision (NB_Global.nb_cfg) that contains these addresses. The node's agent holds back a DNS response until the node has applied this revision, so that the pod's first connection is not dropped.
                   minimum: 0
               default:
                 conditions: []

@@ -95,7 +95,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     externalAddress:
                       type: string
-                      description: The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
+                      description: The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address that the node uses for tunnels within its own cluster.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -142,7 +142,7 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       shared:
                         type: boolean
-                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
                     required:
                       - name
                       - interface
@@ -197,7 +197,7 @@ spec:
                       maximum: 10000
                     nic:
                       type: object
-                      description: A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
+                      description: A NIC that DPDK drives, and that carries only the tunnel traffic between nodes. If you omit the field, the kernel sends the tunnel traffic through the NIC that has the node's address.
                       properties:
                         pciAddress:
                           type: string
@@ -330,7 +330,7 @@ spec:
                   properties:
                     phase:
                       type: string
-                      description: The phase of encryption that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
+                      description: Encryption is switched on and off in phases, and this field shows the phase that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
                       enum:
                         - Starting
                         - Enforced
@@ -363,7 +363,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     confirmed:
                       type: string
-                      description: A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts to all these nodes. The field is present only while encryption starts, and during a key rotation.
+                      description: A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts its traffic to every Ready node. The field is present only while encryption is being switched on or the keys are being rotated.
                       maxLength: 64
                     unreached:
                       type: array
@@ -412,7 +412,7 @@ spec:
                     - vni
                 awaitsTunnels:
                   type: boolean
-                  description: True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Enforcing encryption cannot interrupt any traffic on such a node, so a new cluster can enforce encryption from the start.
+                  description: True if the node is newly installed and has not set up its tunnels to other nodes yet, because it is waiting for the NetworkConfig. Such a node has no tunnel traffic that could be interrupted. In a new cluster, the controller can therefore require encryption from the start.
                 versions:
                   type: object
                   description: The versions of the network software on the node.
@@ -448,7 +448,7 @@ spec:
                     - RestartNeeded
                 dpdk:
                   type: object
-                  description: How Open vSwitch uses DPDK; absent while it does not.
+                  description: The DPDK settings that are in effect on the node. The field is absent if Open vSwitch does not use DPDK.
                   properties:
                     version:
                       type: string
@@ -468,7 +468,7 @@ spec:
                       maxLength: 64
                 serviceLink:
                   type: integer
-                  description: An internal number that the controller assigns to the node once. Subnetes derives source addresses for the node from this number. The node uses these addresses to reach Services in Vpcs that it otherwise has no route into, such as the Services in a Vpc's spec.servicesForNodes.
+                  description: An internal number that the controller assigns to the node once. Subnetes derives source addresses for the node from this number. A Vpc that is not connected to the nodes can still open individual Services to them, for example with spec.servicesForNodes. The node connects to those Services from the derived addresses.
                   minimum: 0
                   maximum: 8188
                 bandwidthPlugin:
@@ -476,7 +476,7 @@ spec:
                   description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
                 privateProbes:
                   type: string
-                  description: Whether the kubelet's probes can reach pods in Vpcs that the node has no route into (Vpcs without nodeAttachment). If the probes can reach them, the value is Supported. Any other value names the feature that the node lacks. The field is absent while no such pod on the node has probes.
+                  description: A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
                   enum:
                     - Supported
                     - KubeletNotFound
@@ -595,7 +595,7 @@ spec:
                         maxLength: 39
                       mac:
                         type: string
-                        description: The MAC address of the host.
+                        description: The MAC address of the other host that uses the IP address.
                         maxLength: 17
                       seenAt:
                         type: string
@@ -609,7 +609,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 dnsCacheAddresses:
                   type: array
-                  description: The addresses on which NodeLocal DNSCache listens on this node. If the ClusterIP of cluster DNS is not among them, Subnetes cannot see the cache's DNS responses. Policies that allow domain names need these responses, so they then report the problem.
+                  description: The addresses on which NodeLocal DNSCache listens on this node. If the ClusterIP of cluster DNS is not among them, Subnetes cannot see the cache's DNS responses. Subnetes then cannot learn the addresses of the domain names that policies allow, and these policies report the reason NamesUnknown.
                   maxItems: 8
                   items:
                     type: string
@@ -618,7 +618,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 hostNetworks:
                   type: array
-                  description: The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), its Subnets must not overlap them. Agents of older releases do not report this field.
+                  description: The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), the Vpc's Subnets must not overlap any entry of this list. Agents of older releases do not report this field.
                   maxItems: 128
                   items:
                     type: object
@@ -630,7 +630,7 @@ spec:
                         maxLength: 43
                       use:
                         type: string
-                        description: How the node uses this network or address. Connected is the network of one of the node's interfaces, and Routed is a network that the node reaches through a router. NextHop, APIServer and Database are the addresses of a router, the API server and an OVN database.
+                        description: How the node uses this network or address. The value Connected means that the node has an interface in the network, and Routed that the node reaches the network through a router. The values NextHop, APIServer and Database mark the addresses of a router, the API server and an OVN database.
                         enum:
                           - Connected
                           - Routed
@@ -647,7 +647,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 trafficFaults:
                   type: array
-                  description: The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes lets healthier nodes take over this node's Gateways, its BGP announcements and its tunnels to other clusters.
+                  description: "The faults that keep this node from forwarding traffic. While the node has such a fault, healthier nodes take over its work: running Gateways, announcing BGP routes and carrying traffic to other clusters."
                   maxItems: 8
                   items:
                     type: string
@@ -705,10 +705,10 @@ spec:
                             minimum: 0
                           yields:
                             type: boolean
-                            description: Whether the node can divert traffic if its Subnetes agent stops. If true, the node's BGP speaker then lowers the preference of its routes, so that the router chooses other nodes.
+                            description: True if the node's BGP speaker will lower the preference of its routes when the Subnetes agent on the node stops. The router then sends the traffic to other nodes.
                           learnt:
                             type: integer
-                            description: How many of the router's routes were accepted.
+                            description: The number of routes that the node has accepted from the router.
                             minimum: 0
                           reason:
                             type: string

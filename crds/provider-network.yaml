@@ -60,7 +60,7 @@ spec:
               properties:
                 staticRoutes:
                   type: boolean
-                  description: "Set this to true if your routers have static routes to the addresses of this network's Gateways. The field matters if the nodes route the Gateways' traffic (routed: true in spec.uplinks). Without it, such a Gateway becomes Ready only when a BGPPeer announces its addresses."
+                  description: "Set this to true if your routers have static routes to the addresses of this network's Gateways. The field matters only if the Gateways have no NIC of their own, and their nodes route the traffic for them (routed: true in spec.uplinks). If you omit the field, such a Gateway becomes Ready only when a BGPPeer announces its addresses to your routers."
                 uplinks:
                   type: array
                   description: The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
@@ -139,10 +139,10 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       routed:
                         type: boolean
-                        description: If true, the Gateways on this network need no NIC or VLAN of their own. Instead, the node that runs a Gateway forwards the Gateway's packets by the node's routing table. A BGPPeer announces the Gateway's addresses to your routers.
+                        description: If true, the Gateways on this network need no NIC or VLAN of their own. Instead, the node that runs a Gateway uses its own routing table to forward the Gateway's packets. A BGPPeer announces the Gateway's addresses to your routers.
                       shared:
                         type: boolean
-                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
                     x-kubernetes-validations:
                       - rule: has(self.interface) != (has(self.routed) && self.routed)
                         message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
@@ -227,7 +227,7 @@ spec:
                   minimum: -1
                 nodes:
                   type: object
-                  description: How many nodes are connected.
+                  description: How many nodes are connected to the physical network.
                   properties:
                     total:
                       type: integer

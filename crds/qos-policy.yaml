@@ -181,7 +181,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     dscp:
                       type: integer
-                      description: The DSCP value that packets get.
+                      description: The DSCP value to set in the packets that the pod sends.
                       minimum: 0
                       maximum: 47
                   x-kubernetes-validations:
@@ -199,7 +199,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The rule's name in this list.
+                        description: A name that identifies this rule.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -378,7 +378,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods for which this QoSPolicy is overridden by another QoSPolicy with the same priority.
+                      description: The number of selected pods for which this QoSPolicy is overridden, for example by another QoSPolicy with the same priority.
                       minimum: 0
               default:
                 conditions:

@@ -264,11 +264,11 @@ spec:
                   properties:
                     cluster:
                       type: string
-                      description: The name of the cluster that publishes this description of itself to a connected cluster.
+                      description: Two connected clusters each publish their nodes, peerings and Services for the other to read. This field names the cluster that published the information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: The nodes that carry traffic between the two connected clusters. Each cluster publishes a list of its own such nodes.
+                      description: The nodes that carry traffic between the two connected clusters. Each cluster lists only the nodes on its own side.
                       maxItems: 5
                       items:
                         type: object
@@ -292,7 +292,7 @@ spec:
                       maximum: 65535
                     encryption:
                       type: string
-                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If the field is absent, the cluster does not encrypt this traffic.
                       enum:
                         - Required
                         - Preferred
@@ -345,7 +345,7 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                  description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                   maxLength: 63
                                 protocol:
                                   type: string
@@ -377,7 +377,7 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc of the exporting cluster in which this group of the Service's endpoints runs.
+                                  description: The Vpc that contains these endpoints of the Service. The Vpc is in the cluster that exports the Service.
                                   maxLength: 63
                                 ports:
                                   type: array
@@ -389,7 +389,7 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                        description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                         maxLength: 63
                                       protocol:
                                         type: string
@@ -453,15 +453,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the publishing cluster's own Vpc.
+                            description: The local Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster A.
                             maxLength: 63
                           peer:
                             type: string
-                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the Vpc in the reading cluster.
+                            description: The remote Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster B.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The address ranges that a cluster makes reachable through this VpcPeering. They belong to that cluster's own Vpc.
+                            description: The local address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges in A that B may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -470,7 +470,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The remote address ranges that a cluster routes through this VpcPeering to the connected cluster.
+                            description: The remote address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges that A routes to B.
                             maxItems: 16
                             items:
                               type: string
@@ -498,11 +498,11 @@ spec:
                   properties:
                     cluster:
                       type: string
-                      description: The name of the cluster that publishes this description of itself to a connected cluster.
+                      description: Two connected clusters each publish their nodes, peerings and Services for the other to read. This field names the cluster that published the information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: The nodes that carry traffic between the two connected clusters. Each cluster publishes a list of its own such nodes.
+                      description: The nodes that carry traffic between the two connected clusters. Each cluster lists only the nodes on its own side.
                       maxItems: 5
                       items:
                         type: object
@@ -526,7 +526,7 @@ spec:
                       maximum: 65535
                     encryption:
                       type: string
-                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If the field is absent, the cluster does not encrypt this traffic.
                       enum:
                         - Required
                         - Preferred
@@ -579,7 +579,7 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                  description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                   maxLength: 63
                                 protocol:
                                   type: string
@@ -611,7 +611,7 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc of the exporting cluster in which this group of the Service's endpoints runs.
+                                  description: The Vpc that contains these endpoints of the Service. The Vpc is in the cluster that exports the Service.
                                   maxLength: 63
                                 ports:
                                   type: array
@@ -623,7 +623,7 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                        description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                         maxLength: 63
                                       protocol:
                                         type: string
@@ -687,15 +687,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the publishing cluster's own Vpc.
+                            description: The local Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster A.
                             maxLength: 63
                           peer:
                             type: string
-                            description: Each of two connected clusters publishes its VpcPeerings for the other to read. This field names the Vpc in the reading cluster.
+                            description: The remote Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster B.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The address ranges that a cluster makes reachable through this VpcPeering. They belong to that cluster's own Vpc.
+                            description: The local address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges in A that B may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -704,7 +704,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The remote address ranges that a cluster routes through this VpcPeering to the connected cluster.
+                            description: The remote address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges that A routes to B.
                             maxItems: 16
                             items:
                               type: string

@@ -45,7 +45,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it.
+          description: A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. A NetworkPolicy can select the same pod as the group. In that case, a packet passes if either the policy or the group allows it.
           properties:
             apiVersion:
               type: string
@@ -61,7 +61,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
+                  description: Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If you omit the field, the group's only members are the interfaces that ipSelector selects.
                   properties:
                     matchLabels:
                       type: object
@@ -134,7 +134,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. This is useful for virtual machines. If omitted, no IP object is selected.
+                  description: Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. Selecting IP objects is useful for adding virtual machines to the group. If omitted, no IP object is selected.
                   properties:
                     matchLabels:
                       type: object
@@ -210,7 +210,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows every source or destination.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -315,7 +315,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows every source or destination.
                         minItems: 1
                         maxItems: 16
                         items:

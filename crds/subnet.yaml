@@ -95,7 +95,7 @@ spec:
               properties:
                 type:
                   type: string
-                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If it sets spec.vpc, pods can get addresses from it too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
+                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If an External Subnet names a Vpc in spec.vpc, it can give addresses to pods too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
                   default: Overlay
                   enum:
                     - Overlay
@@ -154,7 +154,7 @@ spec:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family.
+                  description: The Subnet's address ranges, at most one for IPv4 and one for IPv6. Every Subnet needs a range, except a plain layer 2 Subnet (type Unmanaged). Even while pods use the Subnet, you can replace a range by a wider range that contains it, or append a range of the other address family.
                   default: []
                   maxItems: 2
                   items:
@@ -179,7 +179,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. If the Subnet describes a physical network (type External), write the physical router's address for each family.
+                  description: The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -223,7 +223,7 @@ spec:
                   x-kubernetes-list-type: set
                 pools:
                   type: array
-                  description: Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
+                  description: Parts of the Subnet's range that are reserved for selected pods. A pod that no pool selects gets an address from the rest of the Subnet. If two pools contain the same address, the address belongs to the pool that is listed first.
                   maxItems: 16
                   items:
                     type: object
@@ -231,7 +231,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The pool's name in this list.
+                        description: A name that identifies this address pool.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -239,7 +239,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. Its pods then get their address of the other family from outside all pools.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -519,7 +519,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: If several Subnets select a pod, the Subnet with the smallest priority comes first.
+                  description: If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses.
                   default: 500
                   minimum: 0
                   maximum: 1000
@@ -531,7 +531,7 @@ spec:
                   properties:
                     from:
                       type: string
-                      description: Which namespaces may request addresses from this Subnet by name. The value Served permits the namespaces whose pods get addresses from this Subnet automatically. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace.
+                      description: Which namespaces may request addresses explicitly, by naming this Subnet in an IP object or a NetworkAttachment. With the value Served, a namespace is permitted if its pods already get their addresses from this Subnet automatically. With the value Selector, a namespace is permitted if it matches allowedNamespaces.selector. The value All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -614,7 +614,7 @@ spec:
                     - StatefulSetsAndVirtualMachines
                 virtualIPs:
                   type: object
-                  description: Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
+                  description: Permits virtual IPs in this Subnet. A virtual IP is an address that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
                   properties:
                     namespaceSelector:
                       type: object
@@ -762,7 +762,7 @@ spec:
                         - None
                     gateways:
                       type: array
-                      description: The Gateways to use if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
+                      description: The Gateways through which the Subnet's outgoing traffic leaves if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
                       minItems: 1
                       maxItems: 4
                       items:
@@ -776,14 +776,14 @@ spec:
                       x-kubernetes-list-type: set
                     snat:
                       type: string
-                      description: Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, they get the node's address. If it is Centralized, they get the Gateway's address.
+                      description: Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, the new source is the address of the pod's node. If egress.mode is Centralized, it is the address of the Gateway through which the packets leave.
                       default: Enabled
                       enum:
                         - Enabled
                         - Disabled
                     snatAddresses:
                       type: array
-                      description: The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
+                      description: The source addresses that outgoing packets get (SNAT), at most one for IPv4 and one for IPv6. Each address must belong to a Gateway in egress.gateways. By default, each Gateway uses the first of its external addresses.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -804,7 +804,7 @@ spec:
                           message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address"
                     snatExceptions:
                       type: array
-                      description: Destinations to which packets leave with the pod's own address, for example the ranges of an on-premises network.
+                      description: Destinations that are exempt from SNAT, for example the ranges of an on-premises network. Packets to these destinations keep the pod's address as their source.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -980,11 +980,11 @@ spec:
                       x-kubernetes-list-type: atomic
                 evpn:
                   type: object
-                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
+                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
                   properties:
                     vni:
                       type: integer
-                      description: The VXLAN network identifier that the fabric has for this network.
+                      description: The VXLAN network identifier (VNI) that your EVPN fabric uses for this Subnet.
                       minimum: 1
                       maximum: 16777215
                   required:
@@ -1201,7 +1201,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: The egress mode that is in effect.
+                      description: "How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or not at all (None)."
                       enum:
                         - Distributed
                         - Centralized
@@ -1340,7 +1340,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: array
-                      description: The namespaces that this Subnet selects without effect. A Subnet of another Vpc also selects them and takes precedence, so their pods use that Subnet.
+                      description: The namespaces that match this Subnet's selector, but whose pods get their addresses from another Subnet. The other Subnet is in a different Vpc, selects the same namespaces and takes precedence.
                       maxItems: 16
                       items:
                         type: object

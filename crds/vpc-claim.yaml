@@ -67,7 +67,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace. The namespace's VpcClass then decides how these pods reach external networks.
+                  description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -158,7 +158,7 @@ spec:
                         maximum: 29
                       cidrs:
                         type: array
-                        description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
+                        description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside the address space that the administrator permits in spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
                         minItems: 1
                         maxItems: 2
                         items:
@@ -183,7 +183,7 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If you omit the field, normally only pods with a floating IP reach the outside. But if the VpcClass puts all teams into one Vpc (sharedVpc), traffic leaves through each pod's node by default.
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
                         enum:
                           - Gateway
                           - Nodes
@@ -438,7 +438,7 @@ spec:
                   x-kubernetes-list-type: set
                 sharedServices:
                   type: array
-                  description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. The namespace's VpcClass decides in grants.sharedServices which pods may connect.
+                  description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
                   maxItems: 16
                   items:
                     type: string
@@ -665,7 +665,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+                  description: The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
                   properties:
                     claims:
                       type: integer
@@ -768,7 +768,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace. The namespace's VpcClass then decides how these pods reach external networks.
+                      description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -859,7 +859,7 @@ spec:
                             maximum: 29
                           cidrs:
                             type: array
-                            description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
+                            description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside the address space that the administrator permits in spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -884,7 +884,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If you omit the field, normally only pods with a floating IP reach the outside. But if the VpcClass puts all teams into one Vpc (sharedVpc), traffic leaves through each pod's node by default.
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
                             enum:
                               - Gateway
                               - Nodes
@@ -1020,7 +1020,7 @@ spec:
                       x-kubernetes-list-type: set
                     sharedServices:
                       type: array
-                      description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. The namespace's VpcClass decides in grants.sharedServices which pods may connect.
+                      description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
                       maxItems: 16
                       items:
                         type: string

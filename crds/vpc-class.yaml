@@ -117,7 +117,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+                  description: The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
                   properties:
                     claims:
                       type: integer
@@ -161,7 +161,7 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: The namespace of the Service, for example kube-system.
+                            description: The namespace of the Service.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -169,7 +169,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           name:
                             type: string
-                            description: The name of the Service, for example kube-dns.
+                            description: The name of the Service.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -184,7 +184,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                      description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -202,7 +202,7 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
                       format: int32
                       minimum: 1
                       maximum: 1048576
@@ -367,7 +367,7 @@ spec:
                       properties:
                         subnet:
                           type: string
-                          description: The Subnet of type External (a physical network) from which new Gateways get their addresses. Changing it does not move existing Gateways.
+                          description: The Subnet of type External (a physical network) from which new Gateways get their addresses. If you change the field, existing Gateways stay in the previous Subnet.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -603,13 +603,13 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, only the interfaces that NetworkAttachments add use them, and the VpcClaim does not affect eth0.
+                  description: Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, the VpcClaim does not affect eth0, and its Subnets serve only additional interfaces, which the team defines with NetworkAttachments.
                   enum:
                     - All
                     - Additional
                 grants:
                   type: object
-                  description: Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
+                  description: Permissions for teams to connect their networks to the outside through the nodes, for example to expose Services at NodePorts. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
                   properties:
                     nodeEgress:
                       type: boolean
@@ -623,7 +623,7 @@ spec:
                       properties:
                         namespaceSelector:
                           type: object
-                          description: Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
+                          description: Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
                           properties:
                             matchLabels:
                               type: object

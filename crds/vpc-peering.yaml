@@ -209,7 +209,7 @@ spec:
                   minimum: -1
                 link:
                   type: integer
-                  description: An internal number that identifies the connection between the two Vpcs' routers in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
+                  description: An internal number that identifies the connection between the two Vpcs' routers in OVN. The number never changes, and Subnetes uses it to calculate the IP addresses at the ends of that connection.
                   minimum: 0
                   maximum: 1023
                 cidrs:

@@ -75,7 +75,7 @@ spec:
                   properties:
                     cidrs:
                       type: array
-                      description: The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
+                      description: Each node gets an interface in this Vpc, with an address from these ranges. List at most one range for IPv4 and one for IPv6. The default is spec.joinCidrs of the NetworkConfig.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -116,7 +116,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The route's name in this list.
+                        description: A name that identifies this static route.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -136,7 +136,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
+                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -202,7 +202,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The policy's name in this list.
+                        description: A name that identifies this policy route.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -341,7 +341,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -349,7 +349,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -372,7 +372,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -380,7 +380,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -409,7 +409,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -417,7 +417,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -432,7 +432,7 @@ spec:
                     - name
                 sharedServices:
                   type: array
-                  description: Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods there, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
+                  description: Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -456,7 +456,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       namespaceSelector:
                         type: object
-                        description: Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
+                        description: Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
                         properties:
                           matchLabels:
                             type: object
@@ -524,7 +524,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                  description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -542,7 +542,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -650,12 +650,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceLink:
                   type: integer
-                  description: An internal number of this Vpc. Nodes reach the Vpc's Services through special network interfaces, whose names contain this number.
+                  description: A number that Subnetes assigns to this Vpc for internal use. The number is part of the names of the network interfaces through which nodes reach the Vpc's Services.
                   minimum: 0
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. They lie inside status.joinCidrs, from which the nodes get their addresses in this Vpc. The field is present only if the NetworkConfig's policyEnforcement is Strict.
+                  description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string
@@ -663,7 +663,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 joinCidrs:
                   type: array
-                  description: The ranges that the nodes' addresses in this Vpc come from.
+                  description: The ranges from which each node gets the address of its interface in this Vpc.
                   maxItems: 2
                   items:
                     type: string
@@ -671,7 +671,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 exposedServices:
                   type: array
-                  description: The Services of spec.exposedServices that are in effect, each as namespace/name.
+                  description: The Services from spec.exposedServices that are currently exposed to external clients, each as namespace/name.
                   maxItems: 64
                   items:
                     type: string
@@ -679,7 +679,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 sharedServices:
                   type: array
-                  description: The Services of spec.sharedServices that are in effect, each as namespace/name.
+                  description: The Services from spec.sharedServices that are currently shared with the cluster's default Vpc, each as namespace/name.
                   maxItems: 16
                   items:
                     type: string
@@ -687,7 +687,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeGateways:
                   type: array
-                  description: The Gateways of this Vpc that send traffic with the source address of the node that they run on (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
+                  description: The Gateways of this Vpc that set external.nodeAddress. Such a Gateway uses its node's address as the source of outgoing traffic. Each agent reads this list to learn which of these Gateways to set up on its node.
                   maxItems: 4096
                   items:
                     type: object

@@ -96,7 +96,7 @@ export interface BGPAnnouncementProps {
    */
   readonly cidr?: string;
   /**
-   * Makes each node announce a host route for each of its own pods in the announced Subnet, in addition to the Subnet's ranges.
+   * If true, a node announces not only the Subnet's ranges, but also a host route for each of the Subnet's pods that runs on this node.
    */
   readonly hostRoutes?: boolean;
   /**

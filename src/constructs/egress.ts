@@ -39,7 +39,7 @@ export interface EgressSpecProps {
    */
   readonly snatService?: ServiceName;
   /**
-   * The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Choose them from spec.external.addresses of the listed Gateways. The default is the first address of each Gateway.
+   * The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Each address must be in spec.external.addresses of a Gateway that this Egress lists. By default, each Gateway uses the first of its external addresses.
    */
   readonly snatAddresses?: readonly string[];
 }

@@ -15,7 +15,7 @@ export interface FlowExportSpecProps {
    */
   readonly protocol: 'IPFIX' | 'sFlow' | 'NetFlow';
   /**
-   * The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
+   * The servers that collect the flow records. Each node sends all its records to every collector over UDP, with the node's own address as the source.
    */
   readonly collectors: readonly FlowExportCollectorProps[];
   /**
@@ -23,11 +23,11 @@ export interface FlowExportSpecProps {
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop. Each such record identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
+   * What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * Exports only the traffic of pods in these Vpcs. If spec.content is Traffic, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
+   * Exports only the traffic of pods in these Vpcs. If you export forwarded flows (spec.content: Traffic), filtering by Vpc costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly (Vpc | string)[];
   /**

@@ -24,7 +24,7 @@ export interface GatewaySpecProps {
    */
   readonly external: GatewayExternalProps;
   /**
-   * Which node performs the NAT between a floating IP and a pod's own address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs it, if that node has a NIC that is reserved for the Gateway's physical network. The NAT always stays on the Gateway's node for virtual machines. It also stays there for the endpoints of a LoadBalancer Service whose traffic enters through this Gateway. Default: "Centralized".
+   * Which node performs the NAT between a pod's external address (floating IP) and its internal address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs the NAT, provided that it has a NIC on the Gateway's physical network and does not use that NIC for its own traffic. Even with Distributed, the Gateway's node performs the NAT for virtual machines and virtual IPs. If a LoadBalancer Service receives its traffic through this Gateway, the Gateway's node performs the NAT for that Service's pods too. Default: "Centralized".
    */
   readonly floatingAddresses?: 'Centralized' | 'Distributed';
   /**
@@ -50,11 +50,11 @@ export interface GatewayExternalProps {
    */
   readonly addresses?: readonly string[];
   /**
-   * The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the router addresses (spec.gateways) of the Subnet that external.subnet names.
+   * The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the routers of its physical network. It reads their addresses from spec.gateways of the Subnet in external.subnet.
    */
   readonly nextHops?: readonly string[];
   /**
-   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address. Default: "Disabled".
+   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses. Default: "Disabled".
    */
   readonly bfd?: 'Enabled' | 'Disabled';
   /**

@@ -117,7 +117,7 @@ export interface InspectionProps {
   readonly spec: InspectionSpecProps;
 }
 
-/** An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace asks for a packet's path, subnetes northbound for an object's rows in OVN's database, and subnetes flows for new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it. */
+/** An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace uses it to ask for a packet's path. The command subnetes northbound asks for an object's rows in OVN's database, and the command subnetes flows asks for a log of new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it. */
 export class Inspection extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'Inspection';

@@ -19,7 +19,7 @@ export interface IPSpecProps {
    */
   readonly interface?: string;
   /**
-   * Makes this object a floating IP: an address on a physical network (a Subnet of type External) at which external hosts reach the pod in spec.target. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
+   * Makes this object a floating IP, which is an address at which external hosts reach the pod in spec.target. The address comes from a physical network (a Subnet of type External). A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
    */
   readonly floating?: boolean;
   /**
@@ -31,7 +31,7 @@ export interface IPSpecProps {
    */
   readonly addresses?: readonly string[];
   /**
-   * The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
+   * The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the interface belongs to a virtual machine.
    */
   readonly mac?: string;
   /**
@@ -61,7 +61,7 @@ export interface IPSpecProps {
  */
 export interface IPVirtualProps {
   /**
-   * Selects the pods of this namespace that may hold the virtual IP. A pod can hold it only on an interface in the virtual IP's Subnet. An empty selector ({}) selects all pods.
+   * Selects the pods of this namespace that may hold the virtual IP. To hold the virtual IP, a pod must use an interface that is in the same Subnet as the virtual IP. An empty selector ({}) selects all pods.
    */
   readonly podSelector: LabelSelector;
 }
@@ -71,15 +71,15 @@ export interface IPVirtualProps {
  */
 export interface IPTargetProps {
   /**
-   * The kind of object that gets the addresses. To forward a floating IP (an external address) to a virtual IP that moves between pods, write the kind IP and name the virtual IP's object. Only the controller may use the kinds Service, Gateway and Subnet.
+   * The kind of object that gets the addresses. The kind IP is for forwarding an external address (a floating IP) to an address that moves between pods (a virtual IP). In that case, set target.name to the name of the IP object that defines the virtual IP. Only the controller may use the kinds Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
-   * The name of the target, in the namespace of this IP object. The target need not exist yet.
+   * The name of the pod or other object that gets the addresses. That object must be in the same namespace as this IP object, but need not exist yet.
    */
   readonly name: string;
   /**
-   * The uid of the target. Only the controller writes this field.
+   * The uid of the pod or other object that gets the addresses. Only the controller writes this field.
    */
   readonly uid?: string;
 }

@@ -35,13 +35,13 @@ export interface LoadBalancerIPPoolSpecProps {
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * Quotas for each namespace. They apply to a pool that lists its addresses in spec.cidrs or spec.ranges. The default is no limit.
+   * Quotas for each namespace. They apply only if the pool lists its own addresses in spec.cidrs or spec.ranges, instead of taking them from a Subnet. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimitsProps;
 }
 
 /**
- * Quotas for each namespace. They apply to a pool that lists its addresses in spec.cidrs or spec.ranges. The default is no limit.
+ * Quotas for each namespace. They apply only if the pool lists its own addresses in spec.cidrs or spec.ranges, instead of taking them from a Subnet. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimitsProps {
   /**

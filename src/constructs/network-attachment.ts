@@ -15,7 +15,7 @@ export interface NetworkAttachmentSpecProps {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
+   * The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and its primary interface uses the device in spec.device, such as an SR-IOV virtual function.
    */
   readonly interface: string;
   /**

@@ -46,7 +46,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly serviceCidrs?: readonly string[];
   /**
-   * How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free. Default: 30.
+   * How many seconds Subnetes waits before it gives a released address to another pod. If no other address is free, Subnetes reuses the released address at once. Default: 30.
    */
   readonly quarantineSeconds?: number;
   /**
@@ -66,11 +66,15 @@ export interface NetworkConfigSpecProps {
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
+   * With Enabled, a node that runs no pod of a Subnet skips most of the OpenFlow rules for that Subnet. This saves memory and CPU time, and does not change which packets are delivered. The feature works only with the build of OVN 26.03 that comes with Subnetes. If omitted, the feature is on.
+   */
+  readonly routedShortcut?: 'Enabled' | 'Disabled';
+  /**
    * The maximum number of conntrack entries for each pod interface. The limit works only on nodes where Open vSwitch uses the kernel datapath. The value 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
    */
   readonly connectionsPerPod?: number;
   /**
-   * The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+   * The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -100,7 +104,7 @@ export interface NetworkConfigSpecProps {
  */
 export interface HybridOverlayProps {
   /**
-   * The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
+   * The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If you omit the field, Subnetes connects none of these nodes, and connects only the VXLAN devices that you list in hybridOverlay.endpoints.
    */
   readonly agent?: 'Flannel' | 'OVNKubernetes';
   /**

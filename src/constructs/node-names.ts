@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface NodeNamesSpecProps {
   /**
-   * The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The field is absent while the agent is not forwarding the pods' DNS queries.
+   * The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The agent sees the responses because it forwards the pods' DNS queries. While it does not forward queries, the field is absent.
    */
   readonly names?: {
     /**
@@ -19,7 +19,7 @@ export interface NodeNamesSpecProps {
     readonly [k: string]: readonly string[];
   };
   /**
-   * The IP addresses that a policy allowed because of a DNS response, and whose time limit has passed. They are grouped by domain name. Open connections to these addresses continue, but new connections are denied.
+   * If a policy allows a domain name, the addresses in DNS responses for that name are allowed for a limited time. This field lists the addresses whose time has run out, grouped by domain name. Open connections to these addresses continue, but new connections are denied.
    */
   readonly expired?: {
     /**

@@ -45,7 +45,7 @@ export interface NodeNetworkTunnelProps {
    */
   readonly address?: string;
   /**
-   * The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
+   * The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address that the node uses for tunnels within its own cluster.
    */
   readonly externalAddress?: string;
   /**
@@ -67,7 +67,7 @@ export interface NodeNetworkUplinkProps {
    */
   readonly interface: string;
   /**
-   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
    */
   readonly shared?: boolean;
 }
@@ -99,13 +99,13 @@ export interface NodeNetworkDPDKProps {
    */
   readonly maxSleepMicroseconds?: number;
   /**
-   * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
+   * A NIC that DPDK drives, and that carries only the tunnel traffic between nodes. If you omit the field, the kernel sends the tunnel traffic through the NIC that has the node's address.
    */
   readonly nic?: NodeNetworkDPDKNICProps;
 }
 
 /**
- * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
+ * A NIC that DPDK drives, and that carries only the tunnel traffic between nodes. If you omit the field, the kernel sends the tunnel traffic through the NIC that has the node's address.
  */
 export interface NodeNetworkDPDKNICProps {
   /**

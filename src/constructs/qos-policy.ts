@@ -58,7 +58,7 @@ export interface QoSPolicyEgressProps {
    */
   readonly burst?: string;
   /**
-   * The DSCP value that packets get.
+   * The DSCP value to set in the packets that the pod sends.
    */
   readonly dscp?: number;
 }
@@ -68,7 +68,7 @@ export interface QoSPolicyEgressProps {
  */
 export interface QoSPolicyRuleProps {
   /**
-   * The rule's name in this list.
+   * A name that identifies this rule.
    */
   readonly name: string;
   /**

@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface SecurityGroupSpecProps {
   /**
-   * Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
+   * Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If you omit the field, the group's only members are the interfaces that ipSelector selects.
    */
   readonly podSelector?: LabelSelector;
   /**
@@ -18,7 +18,7 @@ export interface SecurityGroupSpecProps {
    */
   readonly interfaces?: readonly string[];
   /**
-   * Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. This is useful for virtual machines. If omitted, no IP object is selected.
+   * Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. Selecting IP objects is useful for adding virtual machines to the group. If omitted, no IP object is selected.
    */
   readonly ipSelector?: LabelSelector;
   /**
@@ -40,7 +40,7 @@ export interface SecurityGroupRuleProps {
    */
   readonly name: string;
   /**
-   * The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
+   * The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows every source or destination.
    */
   readonly peers?: readonly SecurityGroupPeerProps[];
   /**
@@ -93,7 +93,7 @@ export interface SecurityGroupProps {
   readonly spec: SecurityGroupSpecProps;
 }
 
-/** A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it. */
+/** A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. A NetworkPolicy can select the same pod as the group. In that case, a packet passes if either the policy or the group allows it. */
 export class SecurityGroup extends NetworkResource {
   /** The literal type lets the compiler refuse a reference to a construct of another kind. */
   declare readonly kind: 'SecurityGroup';

@@ -13,7 +13,7 @@ import type { Vpc } from './vpc.ts';
  */
 export interface SubnetSpecProps {
   /**
-   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If it sets spec.vpc, pods can get addresses from it too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
+   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If an External Subnet names a Vpc in spec.vpc, it can give addresses to pods too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
    */
   readonly type?: 'Overlay' | 'External' | 'Unmanaged';
   /**
@@ -25,11 +25,11 @@ export interface SubnetSpecProps {
    */
   readonly physical?: SubnetPhysicalProps;
   /**
-   * The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family. Default: [].
+   * The Subnet's address ranges, at most one for IPv4 and one for IPv6. Every Subnet needs a range, except a plain layer 2 Subnet (type Unmanaged). Even while pods use the Subnet, you can replace a range by a wider range that contains it, or append a range of the other address family. Default: [].
    */
   readonly cidrs?: readonly string[];
   /**
-   * The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. If the Subnet describes a physical network (type External), write the physical router's address for each family.
+   * The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -37,7 +37,7 @@ export interface SubnetSpecProps {
    */
   readonly excludes?: readonly string[];
   /**
-   * Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
+   * Parts of the Subnet's range that are reserved for selected pods. A pod that no pool selects gets an address from the rest of the Subnet. If two pools contain the same address, the address belongs to the pool that is listed first.
    */
   readonly pools?: readonly SubnetPoolProps[];
   /**
@@ -57,7 +57,7 @@ export interface SubnetSpecProps {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * If several Subnets select a pod, the Subnet with the smallest priority comes first. Default: 500.
+   * If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses. Default: 500.
    */
   readonly priority?: number;
   /**
@@ -69,7 +69,7 @@ export interface SubnetSpecProps {
    */
   readonly retain?: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
+   * Permits virtual IPs in this Subnet. A virtual IP is an address that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
    */
   readonly virtualIPs?: SubnetVirtualIPsProps;
   /**
@@ -93,7 +93,7 @@ export interface SubnetSpecProps {
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
-   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
+   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
    */
   readonly evpn?: SubnetEVPNProps;
   /**
@@ -125,11 +125,11 @@ export interface SubnetPhysicalProps {
  */
 export interface SubnetPoolProps {
   /**
-   * The pool's name in this list.
+   * A name that identifies this address pool.
    */
   readonly name: string;
   /**
-   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. Its pods then get their address of the other family from outside all pools.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
    */
   readonly ranges: readonly string[];
   /**
@@ -147,7 +147,7 @@ export interface SubnetPoolProps {
  */
 export interface SubnetAllowedNamespacesProps {
   /**
-   * Which namespaces may request addresses from this Subnet by name. The value Served permits the namespaces whose pods get addresses from this Subnet automatically. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
+   * Which namespaces may request addresses explicitly, by naming this Subnet in an IP object or a NetworkAttachment. With the value Served, a namespace is permitted if its pods already get their addresses from this Subnet automatically. With the value Selector, a namespace is permitted if it matches allowedNamespaces.selector. The value All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from?: 'Served' | 'Selector' | 'All' | 'None';
   /**
@@ -157,7 +157,7 @@ export interface SubnetAllowedNamespacesProps {
 }
 
 /**
- * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
+ * Permits virtual IPs in this Subnet. A virtual IP is an address that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
  */
 export interface SubnetVirtualIPsProps {
   /**
@@ -217,19 +217,19 @@ export interface SubnetEgressProps {
    */
   readonly mode?: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
-   * The Gateways to use if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
+   * The Gateways through which the Subnet's outgoing traffic leaves if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
    */
   readonly gateways?: readonly (Gateway | string)[];
   /**
-   * Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, they get the node's address. If it is Centralized, they get the Gateway's address. Default: "Enabled".
+   * Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, the new source is the address of the pod's node. If egress.mode is Centralized, it is the address of the Gateway through which the packets leave. Default: "Enabled".
    */
   readonly snat?: 'Enabled' | 'Disabled';
   /**
-   * The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
+   * The source addresses that outgoing packets get (SNAT), at most one for IPv4 and one for IPv6. Each address must belong to a Gateway in egress.gateways. By default, each Gateway uses the first of its external addresses.
    */
   readonly snatAddresses?: readonly string[];
   /**
-   * Destinations to which packets leave with the pod's own address, for example the ranges of an on-premises network.
+   * Destinations that are exempt from SNAT, for example the ranges of an on-premises network. Packets to these destinations keep the pod's address as their source.
    */
   readonly snatExceptions?: readonly string[];
 }
@@ -293,11 +293,11 @@ export interface SubnetDhcpProps {
 }
 
 /**
- * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
+ * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
  */
 export interface SubnetEVPNProps {
   /**
-   * The VXLAN network identifier that the fabric has for this network.
+   * The VXLAN network identifier (VNI) that your EVPN fabric uses for this Subnet.
    */
   readonly vni: number;
 }

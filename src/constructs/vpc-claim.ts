@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcClaimSpecProps {
   /**
-   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace. The namespace's VpcClass then decides how these pods reach external networks.
+   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
    */
   readonly subnets?: readonly VpcClaimSubnetProps[];
   /**
@@ -30,7 +30,7 @@ export interface VpcClaimSpecProps {
    */
   readonly exposedServices?: readonly string[];
   /**
-   * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. The namespace's VpcClass decides in grants.sharedServices which pods may connect.
+   * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -56,11 +56,11 @@ export interface VpcClaimSubnetProps {
    */
   readonly prefixLength?: number;
   /**
-   * The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
+   * The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside the address space that the administrator permits in spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
    */
   readonly cidrs?: readonly string[];
   /**
-   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If you omit the field, normally only pods with a floating IP reach the outside. But if the VpcClass puts all teams into one Vpc (sharedVpc), traffic leaves through each pod's node by default.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**

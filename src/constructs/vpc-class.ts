@@ -20,7 +20,7 @@ export interface VpcClassSpecProps {
    */
   readonly ownRanges?: readonly string[];
   /**
-   * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+   * The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
    */
   readonly limits: VpcClassLimitsProps;
   /**
@@ -44,11 +44,11 @@ export interface VpcClassSpecProps {
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
   /**
-   * Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, only the interfaces that NetworkAttachments add use them, and the VpcClaim does not affect eth0.
+   * Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, the VpcClaim does not affect eth0, and its Subnets serve only additional interfaces, which the team defines with NetworkAttachments.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
-   * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
+   * Permissions for teams to connect their networks to the outside through the nodes, for example to expose Services at NodePorts. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
    */
   readonly grants?: VpcClassGrantsProps;
 }
@@ -68,7 +68,7 @@ export interface VpcClassRangeProps {
 }
 
 /**
- * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+ * The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
  */
 export interface VpcClassLimitsProps {
   /**
@@ -98,11 +98,11 @@ export interface VpcClassVpcProps {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
    */
   readonly connectionsPerNode?: number;
 }
@@ -224,7 +224,7 @@ export interface VpcClassGatewayProps {
  */
 export interface VpcClassExternalProps {
   /**
-   * The Subnet of type External (a physical network) from which new Gateways get their addresses. Changing it does not move existing Gateways.
+   * The Subnet of type External (a physical network) from which new Gateways get their addresses. If you change the field, existing Gateways stay in the previous Subnet.
    */
   readonly subnet?: Subnet | string;
   /**
@@ -302,7 +302,7 @@ export interface SubnetPeerProps {
 }
 
 /**
- * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
+ * Permissions for teams to connect their networks to the outside through the nodes, for example to expose Services at NodePorts. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
  */
 export interface VpcClassGrantsProps {
   /**
@@ -324,7 +324,7 @@ export interface VpcClassGrantsProps {
  */
 export interface VpcClassSharedServicesProps {
   /**
-   * Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
+   * Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }

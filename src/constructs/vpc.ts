@@ -38,15 +38,15 @@ export interface VpcSpecProps {
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods there, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
+   * Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedServiceProps[];
   /**
-   * Private address ranges that pods may reach through their node. The field applies to Vpcs that the nodes have no route into (no nodeAttachment). By default, if traffic from such a Vpc leaves with a node's address, it can reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. Incoming connections are those to the Services that the Vpc lists in exposedServices and sharedServices. The default is 16384, but a Vpc that sets nodeAttachment has no limit by default.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
    */
   readonly connectionsPerNode?: number;
 }
@@ -56,7 +56,7 @@ export interface VpcSpecProps {
  */
 export interface VpcNodeAttachmentProps {
   /**
-   * The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
+   * Each node gets an interface in this Vpc, with an address from these ranges. List at most one range for IPv4 and one for IPv6. The default is spec.joinCidrs of the NetworkConfig.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -70,7 +70,7 @@ export interface VpcNodeAttachmentProps {
  */
 export interface VpcStaticRouteProps {
   /**
-   * The route's name in this list.
+   * A name that identifies this static route.
    */
   readonly name: string;
   /**
@@ -78,7 +78,7 @@ export interface VpcStaticRouteProps {
    */
   readonly destination?: string;
   /**
-   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
+   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
    */
   readonly source?: string;
   /**
@@ -100,7 +100,7 @@ export interface VpcStaticRouteProps {
  */
 export interface VpcPolicyRouteProps {
   /**
-   * The policy's name in this list.
+   * A name that identifies this policy route.
    */
   readonly name: string;
   /**
@@ -142,7 +142,7 @@ export interface VpcSharedServiceProps {
    */
   readonly name: string;
   /**
-   * Selects the namespaces whose pods may connect to a shared Service. These pods must run in the cluster's default Vpc.
+   * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }

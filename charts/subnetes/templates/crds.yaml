@@ -80,7 +80,7 @@ spec:
                   properties:
                     cidrs:
                       type: array
-                      description: The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
+                      description: Each node gets an interface in this Vpc, with an address from these ranges. List at most one range for IPv4 and one for IPv6. The default is spec.joinCidrs of the NetworkConfig.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -121,7 +121,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The route's name in this list.
+                        description: A name that identifies this static route.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -141,7 +141,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
+                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -174,7 +174,7 @@ spec:
                         description: Drops the packets that match this route.
                       forwarding:
                         type: boolean
-                        description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created."
+                        description: "Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be a static address, which you assign by creating an IP object yourself."
                     required:
                       - name
                     x-kubernetes-validations:
@@ -207,7 +207,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The policy's name in this list.
+                        description: A name that identifies this policy route.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -215,7 +215,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       priority:
                         type: integer
-                        description: "The order among the policies: the smaller number wins."
+                        description: If several policy routes match a packet, the one with the smallest priority applies.
                         minimum: 0
                         maximum: 1000
                       sources:
@@ -346,7 +346,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -354,7 +354,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -369,7 +369,7 @@ spec:
                     - name
                 servicesForNodes:
                   type: array
-                  description: Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
+                  description: Services of this Vpc that nodes can reach at their ClusterIP, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). List a webhook's Service here so that the API server can call it. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -377,7 +377,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -385,7 +385,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -400,13 +400,13 @@ spec:
                     - name
                 multicast:
                   type: string
-                  description: Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
+                  description: Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
                   enum:
                     - Flooded
                     - Joined
                 exposedServices:
                   type: array
-                  description: Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
+                  description: Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). By default, the list is empty.
                   maxItems: 64
                   items:
                     type: object
@@ -414,7 +414,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -422,7 +422,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -437,7 +437,7 @@ spec:
                     - name
                 sharedServices:
                   type: array
-                  description: Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
+                  description: Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -461,7 +461,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       namespaceSelector:
                         type: object
-                        description: The namespaces whose pods in the default Vpc may connect.
+                        description: Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
                         properties:
                           matchLabels:
                             type: object
@@ -529,7 +529,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                  description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -547,7 +547,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -611,7 +611,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -655,12 +655,12 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceLink:
                   type: integer
-                  description: An internal number that appears in the names of the network interfaces through which nodes reach this Vpc's Services.
+                  description: A number that Subnetes assigns to this Vpc for internal use. The number is part of the names of the network interfaces through which nodes reach the Vpc's Services.
                   minimum: 0
                   maximum: 4095
                 forwardedCidrs:
                   type: array
-                  description: The source addresses that pods see when a node forwards an external client with SNAT, as for a NodePort. These ranges are a part of status.joinCidrs. The field is present only if the NetworkConfig's policyEnforcement is Strict.
+                  description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.
                   maxItems: 2
                   items:
                     type: string
@@ -668,7 +668,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 joinCidrs:
                   type: array
-                  description: The ranges that the nodes' addresses in this Vpc come from.
+                  description: The ranges from which each node gets the address of its interface in this Vpc.
                   maxItems: 2
                   items:
                     type: string
@@ -676,7 +676,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 exposedServices:
                   type: array
-                  description: The Services of spec.exposedServices that are in effect, each as namespace/name.
+                  description: The Services from spec.exposedServices that are currently exposed to external clients, each as namespace/name.
                   maxItems: 64
                   items:
                     type: string
@@ -684,7 +684,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 sharedServices:
                   type: array
-                  description: The Services of spec.sharedServices that are in effect, each as namespace/name.
+                  description: The Services from spec.sharedServices that are currently shared with the cluster's default Vpc, each as namespace/name.
                   maxItems: 16
                   items:
                     type: string
@@ -692,7 +692,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 nodeGateways:
                   type: array
-                  description: The Gateways of this Vpc that use their node's address (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
+                  description: The Gateways of this Vpc that set external.nodeAddress. Such a Gateway uses its node's address as the source of outgoing traffic. Each agent reads this list to learn which of these Gateways to set up on its node.
                   maxItems: 4096
                   items:
                     type: object
@@ -709,7 +709,7 @@ spec:
                         maximum: 4095
                       nodes:
                         type: array
-                        description: The active node and the standby nodes, sorted by name.
+                        description: The Gateway's active node and the standby nodes, sorted by name.
                         maxItems: 32
                         items:
                           type: string
@@ -825,7 +825,7 @@ spec:
               properties:
                 vpc:
                   type: string
-                  description: The first Vpc.
+                  description: The first of the two Vpcs to connect.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -835,7 +835,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 peer:
                   type: string
-                  description: The second Vpc.
+                  description: The second of the two Vpcs to connect.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -845,7 +845,7 @@ spec:
                       message: "can't be changed: create a new VpcPeering"
                 cluster:
                   type: string
-                  description: The RemoteCluster that has the second Vpc. The default is this cluster.
+                  description: If the Vpc in spec.peer is in another cluster, this field names the RemoteCluster object for that cluster. By default, both Vpcs are in this cluster.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -964,7 +964,7 @@ spec:
                   minimum: -1
                 link:
                   type: integer
-                  description: An internal number that identifies the connection between the two Vpcs' routers in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
+                  description: An internal number that identifies the connection between the two Vpcs' routers in OVN. The number never changes, and Subnetes uses it to calculate the IP addresses at the ends of that connection.
                   minimum: 0
                   maximum: 1023
                 cidrs:
@@ -1163,7 +1163,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                 placement:
                   type: object
-                  description: Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
+                  description: "Which nodes may carry the traffic to the other cluster. A node is excluded if it is not Ready, or if its NodeNetwork has spec.gateway: Denied."
                   default:
                     replicas: 2
                   properties:
@@ -1256,7 +1256,7 @@ spec:
                   maximum: 9216
                 clearTraffic:
                   type: string
-                  description: With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
+                  description: Decides what happens if this cluster enforces encryption and the other cluster does not. With Allowed, the clusters exchange unencrypted packets. With Denied, the default, no packets pass between them.
                   enum:
                     - Allowed
                     - Denied
@@ -1323,7 +1323,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -1339,7 +1339,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 link:
                   type: string
-                  description: Whether traffic between the two clusters is encrypted. The field is absent until the settings of both clusters agree.
+                  description: Whether traffic between the two clusters is encrypted. The field is absent until both clusters have compatible encryption settings.
                   enum:
                     - Clear
                     - Encrypted
@@ -1349,11 +1349,11 @@ spec:
                   properties:
                     cluster:
                       type: string
-                      description: The name of the cluster that publishes this information.
+                      description: Two connected clusters each publish their nodes, peerings and Services for the other to read. This field names the cluster that published the information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
+                      description: The nodes that carry traffic between the two connected clusters. Each cluster lists only the nodes on its own side.
                       maxItems: 5
                       items:
                         type: object
@@ -1372,18 +1372,18 @@ spec:
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
+                      description: The MTU of the network between the two connected clusters. Each cluster publishes the value that it assumes.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If the field is absent, the cluster does not encrypt this traffic.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that the publishing cluster exports to the other cluster.
+                      description: The Services that one cluster exports, so that pods of the connected cluster can use them.
                       maxItems: 256
                       items:
                         type: object
@@ -1430,7 +1430,7 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                  description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                   maxLength: 63
                                 protocol:
                                   type: string
@@ -1454,7 +1454,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
+                            description: The ready endpoints of the exported Service, grouped by Vpc and ports. The list has only endpoints that the importing cluster can reach.
                             maxItems: 2000
                             items:
                               type: object
@@ -1462,11 +1462,11 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in which these endpoints run, in the exporting cluster.
+                                  description: The Vpc that contains these endpoints of the Service. The Vpc is in the cluster that exports the Service.
                                   maxLength: 63
                                 ports:
                                   type: array
-                                  description: The ports of these endpoints.
+                                  description: The ports on which this group of the Service's endpoints listens.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -1474,7 +1474,7 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                        description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                         maxLength: 63
                                       protocol:
                                         type: string
@@ -1530,7 +1530,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: The publishing cluster's VpcPeerings with the other cluster.
+                      description: The VpcPeerings between the two connected clusters. Each cluster publishes a list of the VpcPeerings that exist on its side.
                       maxItems: 64
                       items:
                         type: object
@@ -1538,15 +1538,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The peered Vpc in the cluster that publishes this information.
+                            description: The local Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster A.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The peered Vpc in the cluster that reads this information.
+                            description: The remote Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster B.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
+                            description: The local address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges in A that B may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -1555,7 +1555,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
+                            description: The remote address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges that A routes to B.
                             maxItems: 16
                             items:
                               type: string
@@ -1564,7 +1564,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
+                            description: The size of the largest packet that all pods of a peered Vpc can receive. Each cluster publishes this size for its own Vpc.
                             minimum: 576
                             maximum: 65535
                         required:
@@ -1579,15 +1579,15 @@ spec:
                     - peerings
                 heard:
                   type: object
-                  description: The last valid copy of the nodes, peerings and Services that the other cluster has published for this cluster.
+                  description: "The information that this cluster last read from the other cluster: its nodes, peerings and exported Services. If the other cluster publishes invalid information, the last valid copy stays here."
                   properties:
                     cluster:
                       type: string
-                      description: The name of the cluster that publishes this information.
+                      description: Two connected clusters each publish their nodes, peerings and Services for the other to read. This field names the cluster that published the information.
                       maxLength: 63
                     nodes:
                       type: array
-                      description: The publishing cluster's border nodes, which carry the traffic between the two clusters.
+                      description: The nodes that carry traffic between the two connected clusters. Each cluster lists only the nodes on its own side.
                       maxItems: 5
                       items:
                         type: object
@@ -1606,18 +1606,18 @@ spec:
                       x-kubernetes-list-type: atomic
                     mtu:
                       type: integer
-                      description: The MTU of the network between the two clusters, according to the cluster that publishes this information.
+                      description: The MTU of the network between the two connected clusters. Each cluster publishes the value that it assumes.
                       minimum: 1280
                       maximum: 65535
                     encryption:
                       type: string
-                      description: Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+                      description: Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If the field is absent, the cluster does not encrypt this traffic.
                       enum:
                         - Required
                         - Preferred
                     services:
                       type: array
-                      description: The Services that the publishing cluster exports to the other cluster.
+                      description: The Services that one cluster exports, so that pods of the connected cluster can use them.
                       maxItems: 256
                       items:
                         type: object
@@ -1664,7 +1664,7 @@ spec:
                               properties:
                                 name:
                                   type: string
-                                  description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                  description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                   maxLength: 63
                                 protocol:
                                   type: string
@@ -1688,7 +1688,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           slices:
                             type: array
-                            description: The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
+                            description: The ready endpoints of the exported Service, grouped by Vpc and ports. The list has only endpoints that the importing cluster can reach.
                             maxItems: 2000
                             items:
                               type: object
@@ -1696,11 +1696,11 @@ spec:
                               properties:
                                 vpc:
                                   type: string
-                                  description: The Vpc in which these endpoints run, in the exporting cluster.
+                                  description: The Vpc that contains these endpoints of the Service. The Vpc is in the cluster that exports the Service.
                                   maxLength: 63
                                 ports:
                                   type: array
-                                  description: The ports of these endpoints.
+                                  description: The ports on which this group of the Service's endpoints listens.
                                   maxItems: 2000
                                   items:
                                     type: object
@@ -1708,7 +1708,7 @@ spec:
                                     properties:
                                       name:
                                         type: string
-                                        description: The port's name, which matches a port of the Service to a port of its endpoints.
+                                        description: The port's name. A port of the Service forwards to the endpoints' port with the same name.
                                         maxLength: 63
                                       protocol:
                                         type: string
@@ -1764,7 +1764,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     peerings:
                       type: array
-                      description: The publishing cluster's VpcPeerings with the other cluster.
+                      description: The VpcPeerings between the two connected clusters. Each cluster publishes a list of the VpcPeerings that exist on its side.
                       maxItems: 64
                       items:
                         type: object
@@ -1772,15 +1772,15 @@ spec:
                         properties:
                           vpc:
                             type: string
-                            description: The peered Vpc in the cluster that publishes this information.
+                            description: The local Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster A.
                             maxLength: 63
                           peer:
                             type: string
-                            description: The peered Vpc in the cluster that reads this information.
+                            description: The remote Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster B.
                             maxLength: 63
                           cidrs:
                             type: array
-                            description: The address ranges of the publishing cluster's Vpc that the other cluster may reach.
+                            description: The local address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges in A that B may reach.
                             maxItems: 256
                             items:
                               type: string
@@ -1789,7 +1789,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           peerCidrs:
                             type: array
-                            description: The address ranges that the publishing cluster's Vpc routes to the other cluster.
+                            description: The remote address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges that A routes to B.
                             maxItems: 16
                             items:
                               type: string
@@ -1798,7 +1798,7 @@ spec:
                             x-kubernetes-list-type: atomic
                           mtu:
                             type: integer
-                            description: The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
+                            description: The size of the largest packet that all pods of a peered Vpc can receive. Each cluster publishes this size for its own Vpc.
                             minimum: 576
                             maximum: 65535
                         required:
@@ -1924,7 +1924,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: "A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress."
+          description: A Subnet is a network in a Vpc. It defines address ranges, selects the pods that get addresses from them, and controls these pods' incoming and outgoing traffic.
           properties:
             apiVersion:
               type: string
@@ -1940,7 +1940,7 @@ spec:
               properties:
                 type:
                   type: string
-                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
+                  description: An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If an External Subnet names a Vpc in spec.vpc, it can give addresses to pods too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies.
                   default: Overlay
                   enum:
                     - Overlay
@@ -1951,7 +1951,7 @@ spec:
                       message: "can't be changed: create another Subnet of the other type"
                 vpc:
                   type: string
-                  description: The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
+                  description: The Vpc that this Subnet belongs to. A Subnet of type External (a physical network) needs a Vpc only if pods get addresses from it. A Subnet of type Unmanaged (plain layer 2) cannot belong to a Vpc.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -1971,7 +1971,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     routerAddresses:
                       type: array
-                      description: The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
+                      description: The addresses that the Vpc's virtual router uses on the physical network, at most one for IPv4 and one for IPv6. If omitted, Subnetes allocates free addresses to the router.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -1999,7 +1999,7 @@ spec:
                     - providerNetwork
                 cidrs:
                   type: array
-                  description: The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family.
+                  description: The Subnet's address ranges, at most one for IPv4 and one for IPv6. Every Subnet needs a range, except a plain layer 2 Subnet (type Unmanaged). Even while pods use the Subnet, you can replace a range by a wider range that contains it, or append a range of the other address family.
                   default: []
                   maxItems: 2
                   items:
@@ -2024,7 +2024,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
+                  description: The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -2068,7 +2068,7 @@ spec:
                   x-kubernetes-list-type: set
                 pools:
                   type: array
-                  description: Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
+                  description: Parts of the Subnet's range that are reserved for selected pods. A pod that no pool selects gets an address from the rest of the Subnet. If two pools contain the same address, the address belongs to the pool that is listed first.
                   maxItems: 16
                   items:
                     type: object
@@ -2076,7 +2076,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The pool's name in this list.
+                        description: A name that identifies this address pool.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -2084,7 +2084,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -2364,7 +2364,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: If several Subnets select a pod, the Subnet with the smallest priority comes first.
+                  description: If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses.
                   default: 500
                   minimum: 0
                   maximum: 1000
@@ -2376,7 +2376,7 @@ spec:
                   properties:
                     from:
                       type: string
-                      description: Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace.
+                      description: Which namespaces may request addresses explicitly, by naming this Subnet in an IP object or a NetworkAttachment. With the value Served, a namespace is permitted if its pods already get their addresses from this Subnet automatically. With the value Selector, a namespace is permitted if it matches allowedNamespaces.selector. The value All permits every namespace, and None permits no namespace.
                       default: Served
                       enum:
                         - Served
@@ -2450,7 +2450,7 @@ spec:
                       message: "selector needs from: Selector: write from: Selector, or remove selector"
                 retain:
                   type: string
-                  description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
+                  description: The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                   default: Never
                   enum:
                     - Never
@@ -2459,7 +2459,7 @@ spec:
                     - StatefulSetsAndVirtualMachines
                 virtualIPs:
                   type: object
-                  description: Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
+                  description: Permits virtual IPs in this Subnet. A virtual IP is an address that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
                   properties:
                     namespaceSelector:
                       type: object
@@ -2534,7 +2534,7 @@ spec:
                       maximum: 1000000
                 qos:
                   type: object
-                  description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+                  description: Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
                   default:
                     marking: Allowed
                   properties:
@@ -2598,7 +2598,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise.
+                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise.
                       default: Auto
                       enum:
                         - Auto
@@ -2607,7 +2607,7 @@ spec:
                         - None
                     gateways:
                       type: array
-                      description: The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
+                      description: The Gateways through which the Subnet's outgoing traffic leaves if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
                       minItems: 1
                       maxItems: 4
                       items:
@@ -2621,14 +2621,14 @@ spec:
                       x-kubernetes-list-type: set
                     snat:
                       type: string
-                      description: Whether packets leave with an address of the node (Distributed) or of the Gateway (Centralized) instead of the pod's own.
+                      description: Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, the new source is the address of the pod's node. If egress.mode is Centralized, it is the address of the Gateway through which the packets leave.
                       default: Enabled
                       enum:
                         - Enabled
                         - Disabled
                     snatAddresses:
                       type: array
-                      description: The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
+                      description: The source addresses that outgoing packets get (SNAT), at most one for IPv4 and one for IPv6. Each address must belong to a Gateway in egress.gateways. By default, each Gateway uses the first of its external addresses.
                       minItems: 1
                       maxItems: 2
                       items:
@@ -2649,7 +2649,7 @@ spec:
                           message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address"
                     snatExceptions:
                       type: array
-                      description: Destinations to which packets leave with the pod's own address, for example the ranges of an on-premises network.
+                      description: Destinations that are exempt from SNAT, for example the ranges of an on-premises network. Packets to these destinations keep the pod's address as their source.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -2676,20 +2676,20 @@ spec:
                       message: "snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions"
                 isolation:
                   type: object
-                  description: Which sources may open connections into this Subnet; pods of the Subnet itself and the kubelet's probes always may.
+                  description: Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
                   default:
                     mode: Open
                   properties:
                     mode:
                       type: string
-                      description: "Open: any source with a route may connect; Private: only the sources in allowFrom may."
+                      description: With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet.
                       default: Open
                       enum:
                         - Open
                         - Private
                     allowFrom:
                       type: array
-                      description: The Subnets and ranges that may open connections into this Private Subnet.
+                      description: The Subnets and ranges that may open connections into this Subnet if isolation.mode is Private.
                       maxItems: 64
                       items:
                         type: object
@@ -2717,7 +2717,7 @@ spec:
                                 message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                           ports:
                             type: array
-                            description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                            description: The destination ports to which the allowed source may connect. The default is every protocol and port.
                             minItems: 1
                             maxItems: 16
                             items:
@@ -2825,11 +2825,11 @@ spec:
                       x-kubernetes-list-type: atomic
                 evpn:
                   type: object
-                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
+                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
                   properties:
                     vni:
                       type: integer
-                      description: The VXLAN network identifier that the fabric has for this network.
+                      description: The VXLAN network identifier (VNI) that your EVPN fabric uses for this Subnet.
                       minimum: 1
                       maximum: 16777215
                   required:
@@ -2974,14 +2974,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 editedAt:
                   type: string
-                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so still have the previous settings.
                   format: date-time
                 vni:
                   type: integer
@@ -2994,7 +2994,7 @@ spec:
                   maxLength: 253
                 cidrs:
                   type: array
-                  description: The ranges that the Subnet currently uses. If you widen spec.cidrs, this field changes only when the wider range overlaps no other network.
+                  description: The ranges that the Subnet currently uses. If you widen spec.cidrs, the wider range appears here only if it overlaps no other network.
                   maxItems: 2
                   items:
                     type: string
@@ -3029,7 +3029,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 router:
                   type: array
-                  description: The addresses of the Vpc's router on the physical network, through which pods of an External Subnet reach Services and other Subnets.
+                  description: The addresses of the Vpc's virtual router on the physical network. Pods that are directly on that network (in a Subnet of type External) use this router to reach Services and other Subnets.
                   maxItems: 2
                   items:
                     type: string
@@ -3046,7 +3046,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: The egress mode that is in effect.
+                      description: "How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or not at all (None)."
                       enum:
                         - Distributed
                         - Centralized
@@ -3185,7 +3185,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: array
-                      description: The namespaces that this Subnet selects, but whose pods use a Subnet of another Vpc that takes precedence.
+                      description: The namespaces that match this Subnet's selector, but whose pods get their addresses from another Subnet. The other Subnet is in a different Vpc, selects the same namespaces and takes precedence.
                       maxItems: 16
                       items:
                         type: object
@@ -3197,7 +3197,7 @@ spec:
                             maxLength: 63
                           by:
                             type: string
-                            description: The Subnet that the namespace's pods use instead.
+                            description: The Subnet that takes precedence over this one, and gives the namespace's pods their addresses.
                             maxLength: 63
                         required:
                           - namespace
@@ -3290,7 +3290,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass.
+          description: A VpcClass defines the address ranges, quotas and settings for the networks that teams request with VpcClaims. To apply a VpcClass to a namespace, set the namespace's label subnetes.io/vpc-class to the name of the VpcClass.
           properties:
             apiVersion:
               type: string
@@ -3348,7 +3348,7 @@ spec:
                       message: "has two entries of one address family with different prefix lengths: write the same prefixLength in both"
                 ownRanges:
                   type: array
-                  description: The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
+                  description: The address space within which a team may choose the CIDRs of its Subnets itself. Several teams may choose the same CIDR. If omitted, teams get only automatically allocated CIDRs.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -3366,7 +3366,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+                  description: The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
                   properties:
                     claims:
                       type: integer
@@ -3388,7 +3388,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
+                      description: The maximum number of peerings that a namespace may request, counted over spec.peers of all its VpcClaims. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -3410,7 +3410,7 @@ spec:
                         properties:
                           namespace:
                             type: string
-                            description: The namespace of the Service, for example kube-system.
+                            description: The namespace of the Service.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3418,7 +3418,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           name:
                             type: string
-                            description: The name of the Service, for example kube-dns.
+                            description: The name of the Service.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3433,7 +3433,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                      description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -3451,7 +3451,7 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
                       format: int32
                       minimum: 1
                       maximum: 1048576
@@ -3461,7 +3461,7 @@ spec:
                   properties:
                     qos:
                       type: object
-                      description: The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+                      description: Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
                       default:
                         marking: Allowed
                       properties:
@@ -3585,7 +3585,7 @@ spec:
                           x-kubernetes-list-type: atomic
                     retain:
                       type: string
-                      description: Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
+                      description: The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine.
                       default: Never
                       enum:
                         - Never
@@ -3616,7 +3616,7 @@ spec:
                       properties:
                         subnet:
                           type: string
-                          description: The External Subnet for new Gateways. Changing it does not move existing Gateways.
+                          description: The Subnet of type External (a physical network) from which new Gateways get their addresses. If you change the field, existing Gateways stay in the previous Subnet.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3624,13 +3624,13 @@ spec:
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                         nodeAddress:
                           type: boolean
-                          description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+                          description: If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
                       x-kubernetes-validations:
                         - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                           message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
-                      description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+                      description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                       default:
                         replicas: 2
                       properties:
@@ -3718,7 +3718,7 @@ spec:
                               message: "holds a node twice: write each once"
                         failback:
                           type: string
-                          description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+                          description: Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
                           enum:
                             - Always
                             - Never
@@ -3786,7 +3786,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: "With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself."
+                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
                   maxItems: 16
                   items:
                     type: object
@@ -3814,7 +3814,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       ports:
                         type: array
-                        description: The ports of the pods to which this source may connect; absent means every protocol and port.
+                        description: The destination ports to which the allowed source may connect. The default is every protocol and port.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -3852,27 +3852,27 @@ spec:
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
-                  description: Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
+                  description: Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, the VpcClaim does not affect eth0, and its Subnets serve only additional interfaces, which the team defines with NetworkAttachments.
                   enum:
                     - All
                     - Additional
                 grants:
                   type: object
-                  description: Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
+                  description: Permissions for teams to connect their networks to the outside through the nodes, for example to expose Services at NodePorts. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
                   properties:
                     nodeEgress:
                       type: boolean
-                      description: "Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet."
+                      description: "Permits a team's pods to reach external networks with their node's address. To use this permission, the team sets egress: Nodes for a Subnet in its VpcClaim."
                     exposedServices:
                       type: boolean
-                      description: Lets a claim expose Services of its namespace at their NodePorts.
+                      description: Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
                     sharedServices:
                       type: object
-                      description: Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
+                      description: Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
                       properties:
                         namespaceSelector:
                           type: object
-                          description: The namespaces whose pods in the default Vpc may connect.
+                          description: Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
                           properties:
                             matchLabels:
                               type: object
@@ -4108,7 +4108,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods.
+          description: A VpcClaim is a team's request for its own network. An administrator sets the limits for such requests in a VpcClass. If the spec is empty, the team gets a Vpc with one Subnet for all pods of the namespace.
           properties:
             apiVersion:
               type: string
@@ -4125,7 +4125,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+                  description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -4210,13 +4210,13 @@ spec:
                         maximum: 1000
                       prefixLength:
                         type: integer
-                        description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
+                        description: The prefix length of the IPv4 range that the controller allocates to the Subnet. You can widen the range later. The default comes from the namespace's VpcClass.
                         format: int32
                         minimum: 8
                         maximum: 29
                       cidrs:
                         type: array
-                        description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
+                        description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside the address space that the administrator permits in spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
                         minItems: 1
                         maxItems: 2
                         items:
@@ -4241,14 +4241,14 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
                         enum:
                           - Gateway
                           - Nodes
                           - None
                       allowFrom:
                         type: array
-                        description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
+                        description: Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
                         maxItems: 16
                         items:
                           type: string
@@ -4329,7 +4329,7 @@ spec:
                       message: "has two routes to one destination: write one with all next hops"
                 peers:
                   type: array
-                  description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+                  description: Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
                   maxItems: 16
                   items:
                     type: object
@@ -4353,7 +4353,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                        description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                         maxLength: 160
                     required:
                       - namespace
@@ -4431,7 +4431,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     addresses:
                       type: array
-                      description: The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
+                      description: The external addresses of the VpcClaim's Gateway. A recreated Gateway, for example after a restore from backup, gets the same addresses as long as they are still free.
                       maxItems: 8
                       items:
                         type: string
@@ -4472,7 +4472,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                            description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                             maxLength: 160
                         required:
                           - namespace
@@ -4496,7 +4496,7 @@ spec:
                   x-kubernetes-list-type: set
                 sharedServices:
                   type: array
-                  description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+                  description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
                   maxItems: 16
                   items:
                     type: string
@@ -4567,14 +4567,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 peers:
                   type: array
-                  description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. This is a copy of spec.allocated.peers, because kubectl replace would erase that field.
+                  description: The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. The controller keeps this copy of spec.allocated.peers so that the list survives if kubectl replace overwrites the spec.
                   maxItems: 16
                   items:
                     type: object
@@ -4598,7 +4598,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       uid:
                         type: string
-                        description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                        description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                         maxLength: 160
                     required:
                       - namespace
@@ -4617,7 +4617,7 @@ spec:
                   maxLength: 253
                 subnetsUsed:
                   type: string
-                  description: The number of Subnets that the namespace has claimed, and its quota of Subnets, as kubectl get shows them.
+                  description: How many Subnets the namespace's VpcClaims use, and how many its quota allows. The value is text for a column of kubectl get.
                   maxLength: 253
                 ranges:
                   type: string
@@ -4659,7 +4659,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       ipv4:
                         type: object
-                        description: How many addresses of one family there are, as decimal text.
+                        description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                         properties:
                           total:
                             type: string
@@ -4682,7 +4682,7 @@ spec:
                             maxLength: 39
                       ipv6:
                         type: object
-                        description: How many addresses of one family there are, as decimal text.
+                        description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                         properties:
                           total:
                             type: string
@@ -4710,7 +4710,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 externalSubnet:
                   type: string
-                  description: The External Subnet from which the team can request floating IPs.
+                  description: The Subnet on a physical network from which the team can request external addresses for its pods (floating IPs).
                   maxLength: 253
                 addresses:
                   type: array
@@ -4723,7 +4723,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 limits:
                   type: object
-                  description: The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+                  description: The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
                   properties:
                     claims:
                       type: integer
@@ -4745,7 +4745,7 @@ spec:
                       maximum: 16777216
                     peerings:
                       type: integer
-                      description: The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
+                      description: The maximum number of peerings that a namespace may request, counted over spec.peers of all its VpcClaims. If omitted, no peering is allowed.
                       format: int32
                       minimum: 0
                       maximum: 1000
@@ -4826,7 +4826,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+                      description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
                       minItems: 1
                       maxItems: 16
                       items:
@@ -4911,13 +4911,13 @@ spec:
                             maximum: 1000
                           prefixLength:
                             type: integer
-                            description: The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
+                            description: The prefix length of the IPv4 range that the controller allocates to the Subnet. You can widen the range later. The default comes from the namespace's VpcClass.
                             format: int32
                             minimum: 8
                             maximum: 29
                           cidrs:
                             type: array
-                            description: Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
+                            description: The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside the address space that the administrator permits in spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4942,14 +4942,14 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
                             enum:
                               - Gateway
                               - Nodes
                               - None
                           allowFrom:
                             type: array
-                            description: The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
+                            description: Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
                             maxItems: 16
                             items:
                               type: string
@@ -5030,7 +5030,7 @@ spec:
                           message: "has two routes to one destination: write one with all next hops"
                     peers:
                       type: array
-                      description: The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+                      description: Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
                       maxItems: 16
                       items:
                         type: object
@@ -5054,7 +5054,7 @@ spec:
                                 messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                           uid:
                             type: string
-                            description: The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+                            description: The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
                             maxLength: 160
                         required:
                           - namespace
@@ -5078,7 +5078,7 @@ spec:
                       x-kubernetes-list-type: set
                     sharedServices:
                       type: array
-                      description: The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+                      description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
                       maxItems: 16
                       items:
                         type: string
@@ -5209,7 +5209,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod.
+          description: The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to give a pod a static address or to reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod.
           properties:
             apiVersion:
               type: string
@@ -5245,14 +5245,14 @@ spec:
                       message: "can't be changed: create another IP for the other interface"
                 floating:
                   type: boolean
-                  description: Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
+                  description: Makes this object a floating IP, which is an address at which external hosts reach the pod in spec.target. The address comes from a physical network (a Subnet of type External). A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
                 virtual:
                   type: object
-                  description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
+                  description: Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
                   properties:
                     podSelector:
                       type: object
-                      description: The pods of this namespace that may take the addresses, on their interfaces in this Subnet; {} selects all.
+                      description: Selects the pods of this namespace that may hold the virtual IP. To hold the virtual IP, a pod must use an interface that is in the same Subnet as the virtual IP. An empty selector ({}) selects all pods.
                       properties:
                         matchLabels:
                           type: object
@@ -5314,7 +5314,7 @@ spec:
                     - podSelector
                 addresses:
                   type: array
-                  description: The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
+                  description: The requested addresses, at most one for IPv4 and one for IPv6. If you list no address for one of the Subnet's ranges, the controller allocates a free address from that range.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -5335,7 +5335,7 @@ spec:
                       message: "holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more"
                 mac:
                   type: string
-                  description: The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
+                  description: The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the interface belongs to a virtual machine.
                   maxLength: 32
                   x-kubernetes-validations:
                     - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -5345,11 +5345,11 @@ spec:
                       message: "is a group address or zero: write a unicast MAC address, whose second digit is even, for example 0a:00:00:00:00:50"
                 target:
                   type: object
-                  description: The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
+                  description: The pod or virtual machine that gets the addresses. If you omit the target, the addresses are reserved, and no pod gets them.
                   properties:
                     kind:
                       type: string
-                      description: The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
+                      description: The kind of object that gets the addresses. The kind IP is for forwarding an external address (a floating IP) to an address that moves between pods (a virtual IP). In that case, set target.name to the name of the IP object that defines the virtual IP. Only the controller may use the kinds Service, Gateway and Subnet.
                       enum:
                         - Pod
                         - VirtualMachine
@@ -5359,7 +5359,7 @@ spec:
                         - IP
                     name:
                       type: string
-                      description: The name of the target, in the namespace of this IP object. The target need not exist yet.
+                      description: The name of the pod or other object that gets the addresses. That object must be in the same namespace as this IP object, but need not exist yet.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -5367,7 +5367,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example web-0\""
                     uid:
                       type: string
-                      description: The uid of the target. Only the controller writes this field.
+                      description: The uid of the pod or other object that gets the addresses. Only the controller writes this field.
                       minLength: 1
                       maxLength: 64
                   required:
@@ -5375,7 +5375,7 @@ spec:
                     - name
                 reclaimPolicy:
                   type: string
-                  description: "What happens after the pod is deleted: Retain keeps this object for the next pod of that name, Delete deletes it."
+                  description: What happens to this IP object when its pod is deleted. With Retain, the object stays, and the next pod with the same name gets its addresses. With Delete, the controller deletes the object.
                   default: Retain
                   enum:
                     - Retain
@@ -5394,11 +5394,11 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
+                      description: The name of the NetworkAttachment that configured this interface of the pod.
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
+                      description: The pod's additional interfaces, which Subnetes creates at the same time as eth0. Each interface has its own IP object, and only the IP object for eth0 has this list.
                       maxItems: 8
                       items:
                         type: string
@@ -5454,7 +5454,7 @@ spec:
                       properties:
                         resource:
                           type: string
-                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -5465,7 +5465,7 @@ spec:
                           properties:
                             volume:
                               type: string
-                              description: The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+                              description: The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -5620,7 +5620,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -5651,7 +5651,7 @@ spec:
                   maxLength: 64
                 pod:
                   type: string
-                  description: The pod that runs the virtual machine; absent for other targets.
+                  description: If the addresses belong to a virtual machine, this field names the pod that runs the machine. Otherwise the field is absent.
                   maxLength: 253
                 migration:
                   type: object
@@ -5674,15 +5674,15 @@ spec:
                   maxLength: 317
                 gateway:
                   type: string
-                  description: For a floating IP or a LoadBalancer address, the Gateway that receives the address's traffic. In the IP object of a pod that has a floating IP, the Gateway through which the pod's replies leave.
+                  description: If this IP object holds an external address of a pod (a floating IP) or of a LoadBalancer Service, the field names the Gateway that receives traffic to that address. A pod with a floating IP also has an IP object for its internal address. In that object, the field names the Gateway through which the pod's replies leave.
                   maxLength: 63
                 vpc:
                   type: string
-                  description: For a floating IP, the Vpc of the target pod.
+                  description: If this object is a floating IP, the field names the Vpc of the pod that receives its traffic.
                   maxLength: 63
                 holders:
                   type: array
-                  description: For a virtual IP, the pod that most recently claimed each address by ARP or neighbour discovery. An address that no selected pod holds is not listed.
+                  description: If this object is a virtual IP, whose addresses move between pods, the field shows which pod currently holds each address. The holder is the pod that most recently claimed the address by ARP or neighbour discovery. An address is listed only while a pod that matches spec.virtual.podSelector holds it.
                   maxItems: 2
                   items:
                     type: object
@@ -5694,7 +5694,7 @@ spec:
                         maxLength: 39
                       pod:
                         type: string
-                        description: The pod that holds the address, or the pod of the virtual machine that holds it.
+                        description: The pod that currently holds the virtual IP. If a virtual machine holds it, this is the pod that runs the machine.
                         maxLength: 253
                       node:
                         type: string
@@ -5707,7 +5707,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 translatedOn:
                   type: string
-                  description: The node of the target pod, if that node performs the NAT for this floating IP instead of the Gateway's active node.
+                  description: The node that performs the NAT for this floating IP. The field is present only if the NAT happens on the target pod's own node instead of the Gateway's node.
                   maxLength: 253
                 egresses:
                   type: array
@@ -5733,11 +5733,11 @@ spec:
                   properties:
                     name:
                       type: string
-                      description: The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
+                      description: The name of the NetworkAttachment that configured this interface of the pod.
                       maxLength: 253
                     interfaces:
                       type: array
-                      description: The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
+                      description: The pod's additional interfaces, which Subnetes creates at the same time as eth0. Each interface has its own IP object, and only the IP object for eth0 has this list.
                       maxItems: 8
                       items:
                         type: string
@@ -5793,7 +5793,7 @@ spec:
                       properties:
                         resource:
                           type: string
-                          description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+                          description: Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
                           maxLength: 317
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -5804,7 +5804,7 @@ spec:
                           properties:
                             volume:
                               type: string
-                              description: The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+                              description: The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -5919,11 +5919,11 @@ spec:
                   maximum: 1000
                 external:
                   type: object
-                  description: "How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address."
+                  description: How the Gateway connects to external networks. It either has its own addresses on a physical network, or uses the address of the node that it currently runs on.
                   properties:
                     subnet:
                       type: string
-                      description: The External Subnet from which the Gateway gets its addresses.
+                      description: The Subnet from which the Gateway gets its addresses. It must have the type External, which describes a physical network.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -5933,7 +5933,7 @@ spec:
                           message: "can't be changed: create another Gateway on the other Subnet"
                     addresses:
                       type: array
-                      description: The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
+                      description: The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you list no address for one of the ranges of external.subnet, Subnetes allocates a free address from that range.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -5954,7 +5954,7 @@ spec:
                           message: "holds an address twice: write each once"
                     nextHops:
                       type: array
-                      description: The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
+                      description: The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the routers of its physical network. It reads their addresses from spec.gateways of the Subnet in external.subnet.
                       minItems: 1
                       maxItems: 8
                       items:
@@ -5972,14 +5972,14 @@ spec:
                       x-kubernetes-list-type: set
                     bfd:
                       type: string
-                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address.
+                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses.
                       default: Disabled
                       enum:
                         - Enabled
                         - Disabled
                     nodeAddress:
                       type: boolean
-                      description: If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+                      description: If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
                   x-kubernetes-validations:
                     - rule: has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)
                       message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
@@ -5991,14 +5991,14 @@ spec:
                       message: "can't be changed: create another Gateway"
                 floatingAddresses:
                   type: string
-                  description: Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway.
+                  description: Which node performs the NAT between a pod's external address (floating IP) and its internal address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs the NAT, provided that it has a NIC on the Gateway's physical network and does not use that NIC for its own traffic. Even with Distributed, the Gateway's node performs the NAT for virtual machines and virtual IPs. If a LoadBalancer Service receives its traffic through this Gateway, the Gateway's node performs the NAT for that Service's pods too.
                   default: Centralized
                   enum:
                     - Centralized
                     - Distributed
                 placement:
                   type: object
-                  description: Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+                  description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                   default:
                     replicas: 2
                   properties:
@@ -6086,13 +6086,13 @@ spec:
                           message: "holds a node twice: write each once"
                     failback:
                       type: string
-                      description: With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+                      description: Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
                       enum:
                         - Always
                         - Never
                 qos:
                   type: object
-                  description: Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
+                  description: Rate limits for the total traffic through the Gateway, including the traffic of floating IPs and LoadBalancer Services. The default is no limit.
                   properties:
                     ingress:
                       type: object
@@ -6211,14 +6211,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 addresses:
                   type: array
-                  description: The Gateway's external addresses, beginning with the default addresses for SNAT. With external.nodeAddress, these are the InternalIPs of the active node.
+                  description: The Gateway's external addresses. The list starts with the default source addresses for outgoing traffic (SNAT). If spec.external.nodeAddress is true, the list has the InternalIPs of the node that currently runs the Gateway.
                   maxItems: 8
                   items:
                     type: string
@@ -6231,7 +6231,7 @@ spec:
                   maxLength: 253
                 link:
                   type: integer
-                  description: An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
+                  description: An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. The number never changes, and Subnetes uses it to calculate the IP addresses at the ends of that connection.
                   minimum: 0
                   maximum: 4095
                 standby:
@@ -6244,7 +6244,7 @@ spec:
                   minimum: 0
                 nodes:
                   type: array
-                  description: The Gateway's active and standby nodes, and the selected nodes that are unable to run the Gateway.
+                  description: The Gateway's active node and its standby nodes. The list also shows nodes that match spec.placement but are unable to run the Gateway.
                   maxItems: 16
                   items:
                     type: object
@@ -6376,7 +6376,7 @@ spec:
               properties:
                 namespaceSelector:
                   type: object
-                  description: Selects namespaces; an empty selector selects all.
+                  description: Selects the namespaces to whose pods this Egress applies. An empty selector selects all namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -6436,7 +6436,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 podSelector:
                   type: object
-                  description: Selects pods in these namespaces. The default is all pods.
+                  description: Selects pods within the namespaces that namespaceSelector matches. The default is all pods of these namespaces.
                   properties:
                     matchLabels:
                       type: object
@@ -6496,7 +6496,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: "The order among Egresses that select the same pod: the smallest number wins."
+                  description: If several Egresses select the same pod, the Egress with the smallest priority takes precedence.
                   default: 500
                   minimum: 0
                   maximum: 1000
@@ -6520,7 +6520,7 @@ spec:
                   x-kubernetes-list-type: set
                 gateways:
                   type: array
-                  description: The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
+                  description: The Gateways that carry the outgoing traffic of the selected pods. The Gateways must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic uses the ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
                   minItems: 1
                   maxItems: 4
                   items:
@@ -6541,11 +6541,11 @@ spec:
                     - Disabled
                 snatService:
                   type: object
-                  description: A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
+                  description: Names a LoadBalancer Service. The pods' outgoing traffic uses that Service's external addresses as its source addresses. If the Service's addresses change, the source addresses change with them. The Service must receive its traffic through one of the Gateways in spec.gateways.
                   properties:
                     namespace:
                       type: string
-                      description: The namespace of the Service, for example kube-system.
+                      description: The namespace of the Service.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -6553,7 +6553,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     name:
                       type: string
-                      description: The name of the Service, for example kube-dns.
+                      description: The name of the Service.
                       maxLength: 63
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -6564,7 +6564,7 @@ spec:
                     - name
                 snatAddresses:
                   type: array
-                  description: The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
+                  description: The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Each address must be in spec.external.addresses of a Gateway that this Egress lists. By default, each Gateway uses the first of its external addresses.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -6656,7 +6656,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -6687,11 +6687,11 @@ spec:
                   properties:
                     selected:
                       type: integer
-                      description: The number of running pods in the Vpc that this Egress selects.
+                      description: The number of running pods that this Egress selects. A pod is counted only if it is in the same Vpc as the Gateways that the Egress lists.
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods for which another setting overrides this Egress, such as an Egress with a smaller priority.
+                      description: The number of selected pods for which this Egress is overridden, for example by another Egress with a smaller priority number.
                       minimum: 0
               default:
                 conditions:
@@ -6780,7 +6780,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0.
+          description: A NetworkAttachment gives selected pods in its namespace an additional network interface. It can also back the pods' primary interface (eth0) with a device such as an SR-IOV virtual function.
           properties:
             apiVersion:
               type: string
@@ -6856,7 +6856,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interface:
                   type: string
-                  description: The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
+                  description: The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and its primary interface uses the device in spec.device, such as an SR-IOV virtual function.
                   maxLength: 64
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'
@@ -6879,14 +6879,14 @@ spec:
                   maximum: 1000
                 provision:
                   type: string
-                  description: When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose.
+                  description: When a pod gets the additional interface. With the value WithPod, every selected pod gets the interface when it starts. With OnRequest, a pod must request the interface through Multus. For these requests, the controller creates a NetworkAttachmentDefinition with the same name as this object.
                   default: WithPod
                   enum:
                     - WithPod
                     - OnRequest
                 routes:
                   type: array
-                  description: Destinations that the pod reaches through this interface, besides its Subnet.
+                  description: Additional destinations that the pod routes through this interface. The interface's own Subnet needs no entry.
                   minItems: 1
                   maxItems: 32
                   items:
@@ -6929,7 +6929,7 @@ spec:
                       message: "has a destination twice: write each destination once"
                 services:
                   type: array
-                  description: Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
+                  description: Services that should send their traffic to the pods' additional interface instead of eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
                   maxItems: 16
                   items:
                     type: string
@@ -6946,7 +6946,7 @@ spec:
                   properties:
                     resource:
                       type: string
-                      description: Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+                      description: Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
                       maxLength: 317
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
@@ -6957,7 +6957,7 @@ spec:
                       properties:
                         volume:
                           type: string
-                          description: The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+                          description: The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7047,7 +7047,7 @@ spec:
                   minimum: -1
                 editedAt:
                   type: string
-                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
+                  description: When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so still have the previous settings.
                   format: date-time
                 pods:
                   type: object
@@ -7063,7 +7063,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods that get an interface of this name from another NetworkAttachment instead.
+                      description: The number of selected pods for which another NetworkAttachment takes precedence, because it defines an interface with the same name.
                       minimum: 0
               default:
                 conditions:
@@ -7229,13 +7229,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: "The order among the policies that select one pod: the smaller number wins."
+                  description: If several QoSPolicies select the same pod, the one with the smallest priority takes precedence.
                   default: 500
                   minimum: 0
                   maximum: 1000
                 ingress:
                   type: object
-                  description: The limit for received traffic that no rule matches.
+                  description: The rate limit for the traffic that a pod receives. It applies to packets that match no entry of spec.rules.
                   properties:
                     rate:
                       type: string
@@ -7257,7 +7257,7 @@ spec:
                     - rate
                 egress:
                   type: object
-                  description: The limit and the DSCP mark for sent traffic that no rule matches.
+                  description: The rate limit and the DSCP mark for the traffic that a pod sends. They apply to packets that match no entry of spec.rules.
                   properties:
                     rate:
                       type: string
@@ -7277,7 +7277,7 @@ spec:
                           messageExpression: "self.matches('^[0-9.]+ ?[KMGkmg]i') ? \"counts in steps of 1024: write k, M or G without the i, for example 20M for 20 million bits\" : self.matches('^[0-9.]+ ?[KMGkmg]?B') ? \"counts bytes: write bits, for example 8M instead of 1MB\" : self.matches('^[0-9]+[.,][0-9]+ ?[kKMG]') ? \"has a fraction: write a whole number of the next smaller unit, for example 1500k instead of 1.5M\" : self.matches('^[1-9][0-9]{0,2} ?[kMG][A-Za-z/ ]*$') ? 'has more than a number and k, M or G: write ' + self.replace(' ', '').substring(0, self.replace(' ', '').indexOf(self.contains('G') ? 'G' : self.contains('M') ? 'M' : 'k') + 1) : \"is not a number of bits from 1k to 999G: write a whole number with k, M or G, for example 500k, 20M or 1G\""
                     dscp:
                       type: integer
-                      description: The DSCP value that packets get.
+                      description: The DSCP value to set in the packets that the pod sends.
                       minimum: 0
                       maximum: 47
                   x-kubernetes-validations:
@@ -7287,7 +7287,7 @@ spec:
                       message: "burst needs rate: add rate, or remove burst"
                 rules:
                   type: array
-                  description: Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
+                  description: Separate limits and DSCP marks for traffic with specific addresses or ports. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
                   maxItems: 32
                   items:
                     type: object
@@ -7295,7 +7295,7 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: The rule's name in this list.
+                        description: A name that identifies this rule.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7303,7 +7303,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       direction:
                         type: string
-                        description: "The direction of the packets, seen from the pod: Ingress is what it receives."
+                        description: Which packets the rule matches. Ingress means the packets that the pod receives, and Egress the packets that it sends.
                         enum:
                           - Ingress
                           - Egress
@@ -7474,7 +7474,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods to which another QoSPolicy with the same priority applies instead.
+                      description: The number of selected pods for which this QoSPolicy is overridden, for example by another QoSPolicy with the same priority.
                       minimum: 0
               default:
                 conditions:
@@ -7552,7 +7552,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it.
+          description: A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. A NetworkPolicy can select the same pod as the group. In that case, a packet passes if either the policy or the group allows it.
           properties:
             apiVersion:
               type: string
@@ -7568,7 +7568,7 @@ spec:
               properties:
                 podSelector:
                   type: object
-                  description: Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
+                  description: Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If you omit the field, the group's only members are the interfaces that ipSelector selects.
                   properties:
                     matchLabels:
                       type: object
@@ -7628,7 +7628,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interfaces:
                   type: array
-                  description: The interfaces of the selected pods that are members. The default is eth0.
+                  description: Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -7641,7 +7641,7 @@ spec:
                   x-kubernetes-list-type: set
                 ipSelector:
                   type: object
-                  description: Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
+                  description: Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. Selecting IP objects is useful for adding virtual machines to the group. If omitted, no IP object is selected.
                   properties:
                     matchLabels:
                       type: object
@@ -7717,7 +7717,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows every source or destination.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7726,7 +7726,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
+                              description: The name of a SecurityGroup whose members the rule matches. A member matches only if it is in the same Vpc as the pod that the rule protects, or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7822,7 +7822,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       peers:
                         type: array
-                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
+                        description: The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows every source or destination.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -7831,7 +7831,7 @@ spec:
                           properties:
                             group:
                               type: string
-                              description: The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
+                              description: The name of a SecurityGroup whose members the rule matches. A member matches only if it is in the same Vpc as the pod that the rule protects, or in a peered Vpc.
                               maxLength: 63
                               x-kubernetes-validations:
                                 - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -7975,7 +7975,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -8072,7 +8072,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time.
+          description: A MirrorSession copies the traffic of selected pods in its namespace for a limited time. It sends the copies to another pod, to an interface of the node, or to a remote collector.
           properties:
             apiVersion:
               type: string
@@ -8239,7 +8239,7 @@ spec:
                       message: "can't be changed: create another session"
                 expiresAfterSeconds:
                   type: integer
-                  description: How long the session runs, in seconds after status.startedAt. You can change the value while the session runs, and after it has expired.
+                  description: How long the session runs, in seconds after status.startedAt. You can change the value while the session runs. If the session has expired, you can raise the value to resume it.
                   default: 3600
                   minimum: 10
                   maximum: 604800
@@ -8306,7 +8306,7 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
@@ -8347,7 +8347,7 @@ spec:
                     - OpenVSwitch
                 relay:
                   type: object
-                  description: The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
+                  description: The VXLAN tunnel that carries mirrored packets between nodes, if the mirrored pods and the pod that receives the copies run on different nodes.
                   properties:
                     node:
                       type: string
@@ -8359,7 +8359,7 @@ spec:
                       maxLength: 39
                     key:
                       type: integer
-                      description: The VXLAN network identifier of the copies.
+                      description: The VXLAN network identifier of the tunnel that carries mirrored packets between nodes.
                       minimum: 1
                       maximum: 16777215
                   required:
@@ -8443,7 +8443,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes.
+          description: A pool of external addresses for Services of type LoadBalancer. The addresses can come from a physical network (a Subnet of type External), and a Gateway then receives their traffic. They can also come from ranges that your routers route to the nodes.
           properties:
             apiVersion:
               type: string
@@ -8459,7 +8459,7 @@ spec:
               properties:
                 subnet:
                   type: string
-                  description: The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
+                  description: The External Subnet (physical network) from which Services get their addresses. A Gateway receives the traffic to these addresses, so the Service's Vpc needs a Gateway that is connected to this Subnet.
                   maxLength: 63
                   x-kubernetes-validations:
                     - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -8630,7 +8630,7 @@ spec:
                   description: Whether the pool serves only Services whose spec.loadBalancerClass is subnetes.io/pool. If omitted, it also serves Services without a class.
                 limits:
                   type: object
-                  description: Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
+                  description: Quotas for each namespace. They apply only if the pool lists its own addresses in spec.cidrs or spec.ranges, instead of taking them from a Subnet. The default is no limit.
                   properties:
                     addressesPerNamespace:
                       type: integer
@@ -8710,7 +8710,7 @@ spec:
                   minimum: -1
                 ipv4:
                   type: object
-                  description: How many addresses of one family there are, as decimal text.
+                  description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                   properties:
                     total:
                       type: string
@@ -8733,7 +8733,7 @@ spec:
                       maxLength: 39
                 ipv6:
                   type: object
-                  description: How many addresses of one family there are, as decimal text.
+                  description: The numbers of total, used and free addresses of one address family. Each number is a decimal string.
                   properties:
                     total:
                       type: string
@@ -8854,7 +8854,7 @@ spec:
               properties:
                 staticRoutes:
                   type: boolean
-                  description: Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
+                  description: "Set this to true if your routers have static routes to the addresses of this network's Gateways. The field matters only if the Gateways have no NIC of their own, and their nodes route the traffic for them (routed: true in spec.uplinks). If you omit the field, such a Gateway becomes Ready only when a BGPPeer announces its addresses to your routers."
                 uplinks:
                   type: array
                   description: The NIC that connects each node to this network. A node uses the first entry that selects it. A node that no entry selects is not connected.
@@ -8933,10 +8933,10 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       routed:
                         type: boolean
-                        description: If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
+                        description: If true, the Gateways on this network need no NIC or VLAN of their own. Instead, the node that runs a Gateway uses its own routing table to forward the Gateway's packets. A BGPPeer announces the Gateway's addresses to your routers.
                       shared:
                         type: boolean
-                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
                     x-kubernetes-validations:
                       - rule: has(self.interface) != (has(self.routed) && self.routed)
                         message: "needs exactly one of interface and routed: write interface with the name of a NIC, or routed: true"
@@ -9021,7 +9021,7 @@ spec:
                   minimum: -1
                 nodes:
                   type: object
-                  description: How many nodes are connected.
+                  description: How many nodes are connected to the physical network.
                   properties:
                     total:
                       type: integer
@@ -9226,7 +9226,7 @@ spec:
                       message: "is 23456, a placeholder for routers that support only 2-byte AS numbers: write the real AS number"
                 routers:
                   type: array
-                  description: The routers with which each of the nodes has a session.
+                  description: The routers with which each selected node opens a BGP session.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -9254,7 +9254,7 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       defaultGateway:
                         type: string
-                        description: Makes each node open a session with its own default gateway of this address family.
+                        description: Makes each node open a BGP session with its own default gateway. The value chooses between the node's IPv4 and IPv6 default gateway.
                         enum:
                           - IPv4
                           - IPv6
@@ -9290,21 +9290,21 @@ spec:
                       message: "names a router twice: remove one of the entries"
                 passwordKey:
                   type: string
-                  description: The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
+                  description: The name of a key in the Secret bgp-passwords, in the namespace subnetes-system. The key's value is the TCP MD5 password of the BGP sessions. By default, the sessions have no password.
                   maxLength: 253
                   x-kubernetes-validations:
                     - rule: self.matches('^[-._A-Za-z0-9]+$')
                       message: "is not a key of a Secret: write letters, digits, dots, dashes and underscores, for example rack-1, and put the password into the Secret bgp-passwords"
                 bfd:
                   type: string
-                  description: Whether BFD watches the sessions, with the timers in spec.bfd of the NetworkConfig.
+                  description: Whether the nodes use BFD to detect that a router has failed. The BFD timers come from spec.bfd of the NetworkConfig.
                   default: Disabled
                   enum:
                     - Enabled
                     - Disabled
                 holdSeconds:
                   type: integer
-                  description: The time without a message after which a session ends, in seconds.
+                  description: The BGP hold time. A node closes a session if it receives no message from the router for this many seconds.
                   default: 30
                   minimum: 3
                   maximum: 3600
@@ -9334,7 +9334,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       cidr:
                         type: string
-                        description: Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
+                        description: An address range from which another controller, such as MetalLB, assigns addresses to LoadBalancer Services. The nodes announce the assigned addresses.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -9346,7 +9346,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       hostRoutes:
                         type: boolean
-                        description: Each node also announces the addresses of its own pods in the Subnet.
+                        description: If true, a node announces not only the Subnet's ranges, but also a host route for each of the Subnet's pods that runs on this node.
                       communities:
                         type: array
                         description: The BGP communities that the nodes attach to the routes of this entry.
@@ -9388,7 +9388,7 @@ spec:
                   maximum: 10000000
                 learnExactly:
                   type: array
-                  description: The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
+                  description: The nodes accept a BGP route if its prefix equals one of these networks exactly. For example, 0.0.0.0/0 here accepts only the default route. The nodes also accept the routes that spec.learn permits.
                   maxItems: 32
                   items:
                     type: string
@@ -9483,14 +9483,14 @@ spec:
                   minimum: -1
                 printed:
                   type: object
-                  description: Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+                  description: Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
                   maxProperties: 4
                   additionalProperties:
                     type: string
                     maxLength: 4096
                 nodes:
                   type: integer
-                  description: How many nodes are selected.
+                  description: The number of nodes that this BGPPeer selects.
                   minimum: 0
                 sessions:
                   type: string
@@ -9502,7 +9502,7 @@ spec:
                   minimum: 0
                 learnt:
                   type: integer
-                  description: The largest number of routes that one node has accepted.
+                  description: The number of BGP routes that a node has accepted from the routers. If the number differs between nodes, the field shows the largest.
                   minimum: 0
                 prefixes:
                   type: array
@@ -9531,11 +9531,11 @@ spec:
                         maxLength: 64
                       reason:
                         type: string
-                        description: Why the session does not work. The field is absent until the node has reported.
+                        description: Why the session does not work. The field is absent until the node has reported the state of the session.
                         maxLength: 63
                       lastResort:
                         type: boolean
-                        description: True if the node's Subnetes agent is down, and the node's BGP speaker therefore lowers the preference of its routes so that routers choose other nodes.
+                        description: True if the node's Subnetes agent is down. The node's BGP speaker then lowers the preference of its routes, so that routers choose other nodes.
                     required:
                       - node
                       - router
@@ -9567,7 +9567,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: Which nodes announce these ranges. With Nodes, all nodes that the BGPPeer selects do. With Gateways, only the active node of a routed Gateway does.
+                        description: Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
                         enum:
                           - Nodes
                           - Gateways
@@ -9578,7 +9578,7 @@ spec:
                         maximum: 16777215
                       gateways:
                         type: array
-                        description: The routed Gateways through which the pods of the announced Subnet reach the outside.
+                        description: "The Gateways that carry the outgoing traffic of the announced Subnet. A Gateway is listed only if it has no NIC of its own, and its node routes the traffic for it (routed: true in the ProviderNetwork)."
                         maxItems: 8
                         items:
                           type: string
@@ -9692,14 +9692,14 @@ spec:
               properties:
                 protocol:
                   type: string
-                  description: "The protocol that the collectors understand: IPFIX and NetFlow (version 5, IPv4 only) send flows, sFlow sends the first bytes of packets."
+                  description: The protocol that the collectors understand. IPFIX and NetFlow send flow records, and sFlow sends the first bytes of packets. NetFlow means version 5, which covers only IPv4.
                   enum:
                     - IPFIX
                     - sFlow
                     - NetFlow
                 collectors:
                   type: array
-                  description: The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
+                  description: The servers that collect the flow records. Each node sends all its records to every collector over UDP, with the node's own address as the source.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -9789,13 +9789,13 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
+                  description: What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
                 vpcs:
                   type: array
-                  description: Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
+                  description: "Exports only the traffic of pods in these Vpcs. If you export forwarded flows (spec.content: Traffic), filtering by Vpc costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward."
                   minItems: 1
                   maxItems: 64
                   items:
@@ -9809,12 +9809,12 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: "The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic."
+                  description: "The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
                   type: integer
-                  description: How often a flow that continues is reported again, in seconds. The default is 60.
+                  description: The interval at which a node reports a long-running flow again, in seconds. The default is 60.
                   minimum: 1
                   maximum: 4200
               required:
@@ -10017,7 +10017,7 @@ spec:
                           message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                     externalAddress:
                       type: string
-                      description: The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
+                      description: The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address that the node uses for tunnels within its own cluster.
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: isIP(self)
@@ -10064,7 +10064,7 @@ spec:
                             message: "is not the name of a node's NIC: write at most 15 letters, digits, dots, dashes and underscores, for example eth1 or enp3s0"
                       shared:
                         type: boolean
-                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+                        description: If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
                     required:
                       - name
                       - interface
@@ -10095,7 +10095,7 @@ spec:
                     - Disabled
                 dpdk:
                   type: object
-                  description: Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
+                  description: Makes this node forward packets with DPDK. This works only if the node runs the Open vSwitch that Subnetes installs. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
                   properties:
                     cores:
                       type: array
@@ -10109,7 +10109,7 @@ spec:
                       x-kubernetes-list-type: set
                     memoryGiB:
                       type: integer
-                      description: The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
+                      description: The memory for DPDK's packet buffers, in GiB per NUMA node. Only NUMA nodes that contain a CPU from dpdk.cores get this memory. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
                       minimum: 1
                       maximum: 1024
                     maxSleepMicroseconds:
@@ -10119,7 +10119,7 @@ spec:
                       maximum: 10000
                     nic:
                       type: object
-                      description: A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
+                      description: A NIC that DPDK drives, and that carries only the tunnel traffic between nodes. If you omit the field, the kernel sends the tunnel traffic through the NIC that has the node's address.
                       properties:
                         pciAddress:
                           type: string
@@ -10130,7 +10130,7 @@ spec:
                               message: "is not a PCI address: write it as lspci -D prints it, for example 0000:3b:00.0"
                         interface:
                           type: string
-                          description: An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+                          description: A Linux interface for DPDK to use if the node has no NIC that DPDK can drive directly. DPDK then reads the packets through the kernel. The interface must have no IP addresses.
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'
@@ -10147,7 +10147,7 @@ spec:
                           maximum: 9702
                         queues:
                           type: integer
-                          description: The number of receive queues, which the cores share among them. The default is 1.
+                          description: The number of the NIC's receive queues. The queues are divided among the CPUs in dpdk.cores. The default is 1.
                           minimum: 1
                           maximum: 64
                       required:
@@ -10252,7 +10252,7 @@ spec:
                   properties:
                     phase:
                       type: string
-                      description: The phase of encryption that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
+                      description: Encryption is switched on and off in phases, and this field shows the phase that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
                       enum:
                         - Starting
                         - Enforced
@@ -10285,7 +10285,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     confirmed:
                       type: string
-                      description: A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts to all these nodes. The field is present only while encryption starts, and during a key rotation.
+                      description: A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts its traffic to every Ready node. The field is present only while encryption is being switched on or the keys are being rotated.
                       maxLength: 64
                     unreached:
                       type: array
@@ -10301,7 +10301,7 @@ spec:
                       minimum: 0
                     stalled:
                       type: string
-                      description: During a key rotation, a Ready node with whose new key this node has failed to complete a WireGuard handshake for 20 seconds.
+                      description: Names another Ready node that is holding up a key rotation. This node has tried for 20 seconds to complete a WireGuard handshake with that node's new key, without success.
                       maxLength: 253
                     problem:
                       type: string
@@ -10334,7 +10334,7 @@ spec:
                     - vni
                 awaitsTunnels:
                   type: boolean
-                  description: True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Such a node has no unencrypted traffic to preserve, so a new cluster can enforce encryption from the start.
+                  description: True if the node is newly installed and has not set up its tunnels to other nodes yet, because it is waiting for the NetworkConfig. Such a node has no tunnel traffic that could be interrupted. In a new cluster, the controller can therefore require encryption from the start.
                 versions:
                   type: object
                   description: The versions of the network software on the node.
@@ -10370,7 +10370,7 @@ spec:
                     - RestartNeeded
                 dpdk:
                   type: object
-                  description: How Open vSwitch uses DPDK; absent while it does not.
+                  description: The DPDK settings that are in effect on the node. The field is absent if Open vSwitch does not use DPDK.
                   properties:
                     version:
                       type: string
@@ -10390,15 +10390,15 @@ spec:
                       maxLength: 64
                 serviceLink:
                   type: integer
-                  description: An internal number that the controller assigns to the node once. Subnetes derives from it the source addresses with which the node connects to Services in private Vpcs, such as those in a Vpc's servicesForNodes.
+                  description: An internal number that the controller assigns to the node once. Subnetes derives source addresses for the node from this number. A Vpc that is not connected to the nodes can still open individual Services to them, for example with spec.servicesForNodes. The node connects to those Services from the derived addresses.
                   minimum: 0
                   maximum: 8188
                 bandwidthPlugin:
                   type: boolean
-                  description: True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
+                  description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
                 privateProbes:
                   type: string
-                  description: Whether the kubelet's probes can reach pods in private Vpcs (Vpcs without nodeAttachment). Any value other than Supported names what the node lacks. The field is absent while no such pod on the node has probes.
+                  description: A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
                   enum:
                     - Supported
                     - KubeletNotFound
@@ -10492,7 +10492,7 @@ spec:
                             description: True while the node has an unencrypted tunnel for this peering.
                           settled:
                             type: boolean
-                            description: True once the node's connectivity to the other cluster has been stable for five seconds, whether it is up or down.
+                            description: True once the node's connection to the other cluster has stayed up, or stayed down, for five seconds.
                         required:
                           - name
                           - reached
@@ -10517,7 +10517,7 @@ spec:
                         maxLength: 39
                       mac:
                         type: string
-                        description: The MAC address of the host.
+                        description: The MAC address of the other host that uses the IP address.
                         maxLength: 17
                       seenAt:
                         type: string
@@ -10531,7 +10531,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 dnsCacheAddresses:
                   type: array
-                  description: The addresses on which NodeLocal DNSCache listens on this node. Policies with domain names report a cache that does not listen on the ClusterIP of cluster DNS.
+                  description: The addresses on which NodeLocal DNSCache listens on this node. If the ClusterIP of cluster DNS is not among them, Subnetes cannot see the cache's DNS responses. Subnetes then cannot learn the addresses of the domain names that policies allow, and these policies report the reason NamesUnknown.
                   maxItems: 8
                   items:
                     type: string
@@ -10540,7 +10540,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 hostNetworks:
                   type: array
-                  description: The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
+                  description: The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), the Vpc's Subnets must not overlap any entry of this list. Agents of older releases do not report this field.
                   maxItems: 128
                   items:
                     type: object
@@ -10548,11 +10548,11 @@ spec:
                     properties:
                       cidr:
                         type: string
-                        description: The network; for a single address its prefix length is 32 or 128.
+                        description: A network that the node uses, in CIDR notation. A single address appears as a /32 or /128.
                         maxLength: 43
                       use:
                         type: string
-                        description: How the node uses this network or address. Connected is the network of one of the node's interfaces, and Routed is a network that the node reaches through a router. NextHop, APIServer and Database are the addresses of a router, the API server and an OVN database.
+                        description: How the node uses this network or address. The value Connected means that the node has an interface in the network, and Routed that the node reaches the network through a router. The values NextHop, APIServer and Database mark the addresses of a router, the API server and an OVN database.
                         enum:
                           - Connected
                           - Routed
@@ -10569,7 +10569,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 trafficFaults:
                   type: array
-                  description: The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes moves its Gateways, tunnels to other clusters and BGP announcements to healthier nodes.
+                  description: "The faults that keep this node from forwarding traffic. While the node has such a fault, healthier nodes take over its work: running Gateways, announcing BGP routes and carrying traffic to other clusters."
                   maxItems: 8
                   items:
                     type: string
@@ -10582,7 +10582,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 bgp:
                   type: object
-                  description: The node's BGP sessions, while a BGPPeer selects it.
+                  description: The state of the node's BGP sessions. The field is present only while a BGPPeer selects the node.
                   properties:
                     localASN:
                       type: integer
@@ -10617,7 +10617,7 @@ spec:
                             maxLength: 32
                           bfd:
                             type: string
-                            description: Whether the router answers BFD; absent without BFD.
+                            description: Whether the router answers BFD packets. The field is absent if the session does not use BFD.
                             enum:
                               - Up
                               - Down
@@ -10627,10 +10627,10 @@ spec:
                             minimum: 0
                           yields:
                             type: boolean
-                            description: Whether the node's BGP speaker would lower the preference of its routes if the Subnetes agent stopped, so that the router chooses other nodes.
+                            description: True if the node's BGP speaker will lower the preference of its routes when the Subnetes agent on the node stops. The router then sends the traffic to other nodes.
                           learnt:
                             type: integer
-                            description: How many of the router's routes were accepted.
+                            description: The number of routes that the node has accepted from the router.
                             minimum: 0
                           reason:
                             type: string
@@ -10716,7 +10716,7 @@ spec:
                           - Exhausted
                       message:
                         type: string
-                        description: Why the node copies nothing.
+                        description: Why the node copies no packets for the MirrorSession.
                         maxLength: 1024
                     required:
                       - session
@@ -10726,7 +10726,7 @@ spec:
                     - session
                 attachments:
                   type: array
-                  description: The node's network interfaces in Vpcs. The node has one in each Vpc with nodeAttachment.
+                  description: The interfaces through which the node reaches pods. The node has one such interface for each Vpc that sets spec.nodeAttachment.
                   maxItems: 32
                   items:
                     type: object
@@ -10825,7 +10825,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names.
+          description: An internal object for policies that allow domain names. When a pod resolves such a name, the agent on the pod's node records the returned addresses in this object.
           properties:
             apiVersion:
               type: string
@@ -10841,7 +10841,7 @@ spec:
               properties:
                 names:
                   type: object
-                  description: The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
+                  description: The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The agent sees the responses because it forwards the pods' DNS queries. While it does not forward queries, the field is absent.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -10854,7 +10854,7 @@ spec:
                     x-kubernetes-list-type: atomic
                 expired:
                   type: object
-                  description: The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
+                  description: If a policy allows a domain name, the addresses in DNS responses for that name are allowed for a limited time. This field lists the addresses whose time has run out, grouped by domain name. Open connections to these addresses continue, but new connections are denied.
                   maxProperties: 4096
                   additionalProperties:
                     type: array
@@ -10925,7 +10925,7 @@ spec:
                   minimum: -1
                 revision:
                   type: integer
-                  description: The revision of OVN's northbound database (NB_Global.nb_cfg) in which the learned addresses are allowed. The agent delays a DNS response until its node has applied this revision.
+                  description: When a pod resolves a domain name that a policy allows, the controller adds the returned addresses to OVN's northbound database. This field is the database revision (NB_Global.nb_cfg) that contains these addresses. The node's agent holds back a DNS response until the node has applied this revision, so that the pod's first connection is not dropped.
                   minimum: 0
               default:
                 conditions: []
@@ -11112,7 +11112,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows.
+          description: An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, for example while someone runs the command subnetes flows.
           properties:
             apiVersion:
               type: string
@@ -11133,7 +11133,7 @@ spec:
                   maximum: 10000000
                 newestReader:
                   type: string
-                  description: Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
+                  description: Each run of the command subnetes flows creates an Inspection object, and this field has the uid of the newest one. When the uid changes, the node's agent reports the connections that are already open, so that the new run sees them too.
                   maxLength: 64
               required:
                 - intervalMilliseconds
@@ -11197,7 +11197,7 @@ spec:
                   minimum: -1
                 listening:
                   type: boolean
-                  description: Whether the agent is receiving the first packets of new connections from Open vSwitch.
+                  description: Whether Open vSwitch is passing the first packet of each new connection to the node's agent, which logs the connection.
                 interruptions:
                   type: integer
                   description: How often the logging of connections was interrupted, because the agent or Open vSwitch restarted.
@@ -11205,7 +11205,7 @@ spec:
                   minimum: 0
                 total:
                   type: integer
-                  description: The number of logged packets so far, each of which begins a connection. It includes the packets that rate limits kept out of the reports.
+                  description: The number of new connections that the node has seen so far, counted by their first packets. It includes connections that the node did not report because of rate limits.
                   minimum: 0
                 batch:
                   type: string
@@ -11330,7 +11330,7 @@ spec:
                   properties:
                     agent:
                       type: string
-                      description: The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
+                      description: The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If you omit the field, Subnetes connects none of these nodes, and connects only the VXLAN devices that you list in hybridOverlay.endpoints.
                       enum:
                         - Flannel
                         - OVNKubernetes
@@ -11345,7 +11345,7 @@ spec:
                           messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                     vni:
                       type: integer
-                      description: The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
+                      description: The VXLAN network identifier. The default is 4096, or 4097 if hybridOverlay.agent is OVNKubernetes.
                       minimum: 1
                       maximum: 16777215
                     port:
@@ -11356,7 +11356,7 @@ spec:
                       maximum: 65535
                     endpoints:
                       type: array
-                      description: VXLAN endpoints without a Node, such as hardware VTEPs.
+                      description: VXLAN endpoints that are not Kubernetes nodes, such as hardware VTEPs.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -11373,7 +11373,7 @@ spec:
                                 messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                           address:
                             type: string
-                            description: The IPv4 address to which nodes send VXLAN, and from which they accept it.
+                            description: The IPv4 address of the VXLAN endpoint. The nodes send VXLAN packets to this address, and accept VXLAN packets from it.
                             maxLength: 64
                             x-kubernetes-validations:
                               - rule: isIP(self)
@@ -11385,7 +11385,7 @@ spec:
                                 message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                           mac:
                             type: string
-                            description: The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
+                            description: The MAC address of the VXLAN endpoint. The nodes use it as the destination of the inner Ethernet frames.
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')
@@ -11431,7 +11431,7 @@ spec:
                           message: "has one address twice: write one entry with all ranges of that endpoint"
                     clearTraffic:
                       type: string
-                      description: The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
+                      description: VXLAN traffic to nodes and devices that do not run Subnetes is never encrypted. To permit this traffic although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
                       enum:
                         - Allowed
                         - Denied
@@ -11492,7 +11492,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 joinCidrs:
                   type: array
-                  description: The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6.
+                  description: If a Vpc sets nodeAttachment, each node gets an address in that Vpc so that it can reach the pods. These addresses come from the ranges in this field, unless the Vpc sets its own nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6.
                   default:
                     - 100.64.0.0/16
                     - fd00:100:64::/112
@@ -11520,7 +11520,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 nodeLocalCidrs:
                   type: array
-                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs that are connected to the nodes (nodeAttachment). The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
                   maxItems: 16
                   items:
                     type: string
@@ -11537,7 +11537,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 serviceCidrs:
                   type: array
-                  description: The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
+                  description: The ranges of all ServiceCIDRs of the cluster. If a Vpc is connected to the nodes (nodeAttachment), its Subnets must not overlap these ranges.
                   minItems: 1
                   maxItems: 16
                   items:
@@ -11559,48 +11559,48 @@ spec:
                   x-kubernetes-list-type: atomic
                 quarantineSeconds:
                   type: integer
-                  description: How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free.
+                  description: How many seconds Subnetes waits before it gives a released address to another pod. If no other address is free, Subnetes reuses the released address at once.
                   default: 30
                   minimum: 0
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
+                  description: "How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect."
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
+                  description: Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+                  description: A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
                   enum:
                     - Evict
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
+                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
                   enum:
                     - Enabled
                     - Disabled
                 routedShortcut:
                   type: string
-                  description: Whether a node omits most OpenFlow rules of the Subnets in which it has no pod. This saves memory and CPU time, and does not change which packets are delivered. Only the bundled OVN 26.03 supports it. If omitted, the feature is on.
+                  description: With Enabled, a node that runs no pod of a Subnet skips most of the OpenFlow rules for that Subnet. This saves memory and CPU time, and does not change which packets are delivered. The feature works only with the build of OVN 26.03 that comes with Subnetes. If omitted, the feature is on.
                   enum:
                     - Enabled
                     - Disabled
                 connectionsPerPod:
                   type: integer
-                  description: The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
+                  description: The maximum number of conntrack entries for each pod interface. The limit works only on nodes where Open vSwitch uses the kernel datapath. The value 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
                   minimum: 0
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+                  description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
                   maxItems: 16
                   items:
                     type: object
@@ -11608,7 +11608,7 @@ spec:
                     properties:
                       namespace:
                         type: string
-                        description: The namespace of the Service, for example kube-system.
+                        description: The namespace of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -11616,7 +11616,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       name:
                         type: string
-                        description: The name of the Service, for example kube-dns.
+                        description: The name of the Service.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -11647,7 +11647,7 @@ spec:
                       properties:
                         namespace:
                           type: string
-                          description: The namespace of the Service, for example kube-system.
+                          description: The namespace of the Service.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -11655,7 +11655,7 @@ spec:
                               messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                         name:
                           type: string
-                          description: The name of the Service, for example kube-dns.
+                          description: The name of the Service.
                           maxLength: 63
                           x-kubernetes-validations:
                             - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -11666,7 +11666,7 @@ spec:
                         - name
                     clusterDomain:
                       type: string
-                      description: The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
+                      description: The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes derives DNS search domains from this domain, and sends them to virtual machines by DHCP. The default is cluster.local.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -11674,7 +11674,7 @@ spec:
                           messageExpression: "self.endsWith('.') ? \"ends with a dot: write the domain without it, for example cluster.local\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a domain name: write lower-case letters, digits, dashes and dots, for example team-a.example.org\""
                     retentionSeconds:
                       type: integer
-                      description: "For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies."
+                      description: If a policy allows a domain name, Subnetes allows the addresses in the DNS responses for that name. An address stays allowed for this many seconds after the last response that contained it. If the response's TTL is longer, the TTL applies.
                       default: 3600
                       minimum: 60
                       maximum: 604800
@@ -11711,7 +11711,7 @@ spec:
                       maximum: 20
                 mirroring:
                   type: object
-                  description: Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
+                  description: Settings for traffic mirroring. They decide whether MirrorSessions may send copied packets to node interfaces and remote collectors. They can also mirror the traffic of all pods on selected nodes.
                   default:
                     nodeInterfaces: Denied
                   properties:
@@ -11741,7 +11741,7 @@ spec:
                       x-kubernetes-list-type: set
                     namespaceSelector:
                       type: object
-                      description: The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
+                      description: The namespaces whose MirrorSessions may send copied packets to node interfaces and remote collectors. The default is all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -11801,11 +11801,11 @@ spec:
                           x-kubernetes-list-type: atomic
                     nodeMirror:
                       type: object
-                      description: Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+                      description: Makes each selected node copy the packets of all its pods to a local interface, without a time limit. This mirror is off by default.
                       properties:
                         nodeSelector:
                           type: object
-                          description: Selects the nodes; an empty selector selects all.
+                          description: Selects the nodes that mirror the traffic of all their pods. An empty selector selects all nodes.
                           properties:
                             matchLabels:
                               type: object
@@ -11865,7 +11865,7 @@ spec:
                               x-kubernetes-list-type: atomic
                         interface:
                           type: string
-                          description: The name of the interface that shows the copies. No MirrorSession can use this name.
+                          description: The name of the interface on each node where you can capture the mirrored packets. No MirrorSession can use this name.
                           default: mirror0
                           maxLength: 32
                           x-kubernetes-validations:
@@ -11925,7 +11925,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     tlsSecret:
                       type: string
-                      description: The Secret in subnetes-system with ca.crt, tls.crt and tls.key for ssl endpoints.
+                      description: The name of the Secret that holds the certificates for TLS connections to the OVN databases. It must be in subnetes-system, and have the keys ca.crt, tls.crt and tls.key.
                       maxLength: 253
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
@@ -12015,7 +12015,7 @@ spec:
                   properties:
                     phase:
                       type: string
-                      description: In the phase Starting, nodes encrypt traffic to the nodes that are ready for it. In Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
+                      description: How far the cluster has got in switching encryption on or off. In the phase Starting, a node encrypts only its traffic to nodes that can already decrypt it. In the phase Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
                       enum:
                         - Starting
                         - Enforced
@@ -12023,7 +12023,7 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when to continue.
+                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
                       minimum: 0
                     generations:
                       type: array
@@ -12050,7 +12050,7 @@ spec:
                       minimum: 0
                     earlierMtus:
                       type: array
-                      description: Previous values of encryption.mtu. The agents use them to recognize the routes on which they had set an MTU, and to update these routes.
+                      description: Previous values of status.encryption.mtu. The agents set that MTU on routes. After the MTU changes, they use this list to find and update the routes that still have an old value.
                       maxItems: 16
                       items:
                         type: integer
@@ -12070,7 +12070,7 @@ spec:
                         properties:
                           nodes:
                             type: array
-                            description: The names of the two nodes.
+                            description: The names of the two nodes between which encryption fails.
                             maxItems: 2
                             items:
                               type: string
@@ -12091,11 +12091,11 @@ spec:
                     - rotatedAt
                 hybridOverlay:
                   type: object
-                  description: The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
+                  description: The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while these connections (spec.hybridOverlay) are switched off.
                   properties:
                     subnet:
                       type: string
-                      description: The Subnet that contains the podCIDRs of all nodes, with or without Subnetes.
+                      description: The Subnet that contains the podCIDRs of all nodes, including the nodes that do not run Subnetes.
                       maxLength: 63
                     vni:
                       type: integer
@@ -12111,7 +12111,7 @@ spec:
                       maxLength: 32
                     peers:
                       type: array
-                      description: The connected nodes that do not run Subnetes, and the other connected VXLAN endpoints.
+                      description: The hosts that are currently connected to the pod network by plain VXLAN. A host is either a node that does not run Subnetes, or a device from spec.hybridOverlay.endpoints.
                       maxItems: 1000
                       items:
                         type: object
@@ -12119,7 +12119,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
+                            description: The name of the Node. A device from spec.hybridOverlay.endpoints appears as endpoint/NAME.
                             maxLength: 253
                           address:
                             type: string
@@ -12161,7 +12161,7 @@ spec:
                         properties:
                           name:
                             type: string
-                            description: The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
+                            description: The name of the Node. A device from spec.hybridOverlay.endpoints appears as endpoint/NAME.
                             maxLength: 253
                           reason:
                             type: string
@@ -12207,7 +12207,7 @@ spec:
                     - Report
                 loadBalancerCidrs:
                   type: array
-                  description: The ranges of the LoadBalancerIPPools whose traffic arrives at the nodes, at most 1024. A node drops a packet to these ranges unless it is for a Service.
+                  description: The address ranges of LoadBalancerIPPools, for those pools whose traffic is routed to the nodes instead of a Gateway. If a packet to these ranges matches no Service, the node drops it. The list has at most 1024 ranges.
                   maxItems: 1024
                   items:
                     type: string
@@ -12216,7 +12216,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
-                  description: When the cluster was upgraded to a release that can evict pods which started in the wrong network. Subnets and other objects that were created before this time never cause such an eviction, and stay Ready.
+                  description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time never cause an eviction, and stay Ready even if they have such pods.
                   format: date-time
                 defaultsCreated:
                   type: boolean
@@ -12298,7 +12298,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it.
+          description: An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace uses it to ask for a packet's path. The command subnetes northbound asks for an object's rows in OVN's database, and the command subnetes flows asks for a log of new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it.
           properties:
             apiVersion:
               type: string
@@ -12314,7 +12314,7 @@ spec:
               properties:
                 packet:
                   type: object
-                  description: The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
+                  description: The packet to trace. It is treated as the first packet of a new connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
                   properties:
                     pod:
                       type: string
@@ -12433,7 +12433,7 @@ spec:
                       message: "write follow: true, sinceSeconds, or both"
                 object:
                   type: object
-                  description: The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
+                  description: Names a Kubernetes object, for which the controller returns the corresponding rows of OVN's northbound database. The object must be in the same namespace as this Inspection, unless the Inspection is in subnetes-system.
                   properties:
                     kind:
                       type: string
@@ -12527,7 +12527,7 @@ spec:
                   maxLength: 1024
                 verdict:
                   type: string
-                  description: What happens to the traced packet. Left means that the packet leaves the cluster's network.
+                  description: What happens to the traced packet. The value Left means that the packet leaves the cluster's network.
                   enum:
                     - Delivered
                     - Left
@@ -12535,7 +12535,7 @@ spec:
                     - Rejected
                 decidedBy:
                   type: array
-                  description: The objects, such as policies, that allowed or dropped the traced packet, at most 16. An object appears without its name if users of the Inspection's namespace may not see it.
+                  description: The objects, such as policies, that allowed or dropped the traced packet, at most 16. If users in this Inspection's namespace are not permitted to see an object, its name is omitted.
                   maxItems: 16
                   items:
                     type: object
@@ -12570,7 +12570,7 @@ spec:
                         maxLength: 512
                       kind:
                         type: string
-                        description: "The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace may not see the object."
+                        description: "The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace are not permitted to see the object."
                         maxLength: 63
                       name:
                         type: string
@@ -12594,7 +12594,7 @@ spec:
                       maxLength: 32
                     interruptions:
                       type: integer
-                      description: How many gaps the log of connections may have, because the controller, an agent or Open vSwitch restarted.
+                      description: How often the logging of connections was interrupted by a restart of the controller, a node's agent or Open vSwitch. Each interruption may have left a gap in the log.
                       format: int64
                       minimum: 0
                     silent:
@@ -12608,7 +12608,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     total:
                       type: integer
-                      description: The number of connections so far, including those that rate limits kept out of the log.
+                      description: The number of connections that the nodes have observed so far. Logging is rate-limited, and this number also counts the connections that were not logged.
                       minimum: 0
                     batch:
                       type: string

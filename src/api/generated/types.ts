@@ -22,27 +22,27 @@ export interface VpcSpec {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that nodes can reach at their ClusterIP, even though the Vpc has no nodeAttachment. List a webhook's Service here so that the API server can call it. By default, the list is empty.
+   * Services of this Vpc that nodes can reach at their ClusterIP, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). List a webhook's Service here so that the API server can call it. By default, the list is empty.
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
-   * Which pods receive IP multicast. With Flooded, the default, all pods in the sender's Subnet do. With Joined, the pods of the Vpc that have joined the group do.
+   * Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
    */
   readonly multicast?: 'Flooded' | 'Joined';
   /**
-   * Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even though the Vpc has no nodeAttachment. By default, the list is empty.
+   * Services of this Vpc that external clients can reach at their NodePorts and load balancer addresses, even if the nodes otherwise have no route into the Vpc (no nodeAttachment). By default, the list is empty.
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
-   * Services of this Vpc that selected pods of the default Vpc, such as an ingress controller, can reach at their ClusterIP. By default, the list is empty.
+   * Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedService[];
   /**
-   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
    */
   readonly connectionsPerNode?: number;
 }
@@ -52,7 +52,7 @@ export interface VpcSpec {
  */
 export interface VpcNodeAttachment {
   /**
-   * The ranges of the nodes' addresses in this Vpc, at most one of each family. The default is spec.joinCidrs of the NetworkConfig.
+   * Each node gets an interface in this Vpc, with an address from these ranges. List at most one range for IPv4 and one for IPv6. The default is spec.joinCidrs of the NetworkConfig.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -66,7 +66,7 @@ export interface VpcNodeAttachment {
  */
 export interface VpcStaticRoute {
   /**
-   * The route's name in this list.
+   * A name that identifies this static route.
    */
   readonly name: string;
   /**
@@ -74,7 +74,7 @@ export interface VpcStaticRoute {
    */
   readonly destination?: string;
   /**
-   * Matches packets whose source address is in this range. The router prefers the route with the longest prefix, even between source and destination routes. A narrow source range can therefore divert traffic that is meant for the Vpc's own Subnets or for the nodes. To avoid that, use an entry of policyRoutes with the action Reroute.
+   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
    */
   readonly source?: string;
   /**
@@ -86,7 +86,7 @@ export interface VpcStaticRoute {
    */
   readonly blackhole?: boolean;
   /**
-   * Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be the address of an IP object that a user created.
+   * Lets the pod or virtual machine at the next hop act as a router: it may receive packets for the destination range, and send packets from that range. The next hop must be a static address, which you assign by creating an IP object yourself.
    */
   readonly forwarding?: boolean;
 }
@@ -96,11 +96,11 @@ export interface VpcStaticRoute {
  */
 export interface VpcPolicyRoute {
   /**
-   * The policy's name in this list.
+   * A name that identifies this policy route.
    */
   readonly name: string;
   /**
-   * The order among the policies: the smaller number wins.
+   * If several policy routes match a packet, the one with the smallest priority applies.
    */
   readonly priority: number;
   /**
@@ -148,11 +148,11 @@ export interface PortRange {
  */
 export interface ServiceName {
   /**
-   * The namespace of the Service, for example kube-system.
+   * The namespace of the Service.
    */
   readonly namespace: string;
   /**
-   * The name of the Service, for example kube-dns.
+   * The name of the Service.
    */
   readonly name: string;
 }
@@ -170,13 +170,13 @@ export interface VpcSharedService {
    */
   readonly name: string;
   /**
-   * The namespaces whose pods in the default Vpc may connect.
+   * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }
 
 /**
- * The namespaces whose pods in the default Vpc may connect.
+ * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
  */
 export interface LabelSelector {
   /**
@@ -222,7 +222,7 @@ export interface VpcStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -256,27 +256,27 @@ export interface VpcStatus {
    */
   readonly servicesForNodes?: readonly string[];
   /**
-   * An internal number that appears in the names of the network interfaces through which nodes reach this Vpc's Services.
+   * A number that Subnetes assigns to this Vpc for internal use. The number is part of the names of the network interfaces through which nodes reach the Vpc's Services.
    */
   readonly serviceLink?: number;
   /**
-   * The source addresses that pods see when a node forwards an external client with SNAT, as for a NodePort. These ranges are a part of status.joinCidrs. The field is present only if the NetworkConfig's policyEnforcement is Strict.
+   * When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.
    */
   readonly forwardedCidrs?: readonly string[];
   /**
-   * The ranges that the nodes' addresses in this Vpc come from.
+   * The ranges from which each node gets the address of its interface in this Vpc.
    */
   readonly joinCidrs?: readonly string[];
   /**
-   * The Services of spec.exposedServices that are in effect, each as namespace/name.
+   * The Services from spec.exposedServices that are currently exposed to external clients, each as namespace/name.
    */
   readonly exposedServices?: readonly string[];
   /**
-   * The Services of spec.sharedServices that are in effect, each as namespace/name.
+   * The Services from spec.sharedServices that are currently shared with the cluster's default Vpc, each as namespace/name.
    */
   readonly sharedServices?: readonly string[];
   /**
-   * The Gateways of this Vpc that use their node's address (external.nodeAddress). Each agent reads this list to learn which of these Gateways to set up on its node.
+   * The Gateways of this Vpc that set external.nodeAddress. Such a Gateway uses its node's address as the source of outgoing traffic. Each agent reads this list to learn which of these Gateways to set up on its node.
    */
   readonly nodeGateways?: readonly VpcNodeGateway[];
 }
@@ -324,7 +324,7 @@ export interface VpcNodeGateway {
    */
   readonly link: number;
   /**
-   * The active node and the standby nodes, sorted by name.
+   * The Gateway's active node and the standby nodes, sorted by name.
    */
   readonly nodes: readonly string[];
 }
@@ -334,15 +334,15 @@ export interface VpcNodeGateway {
  */
 export interface VpcPeeringSpec {
   /**
-   * The first Vpc.
+   * The first of the two Vpcs to connect.
    */
   readonly vpc: string;
   /**
-   * The second Vpc.
+   * The second of the two Vpcs to connect.
    */
   readonly peer: string;
   /**
-   * The RemoteCluster that has the second Vpc. The default is this cluster.
+   * If the Vpc in spec.peer is in another cluster, this field names the RemoteCluster object for that cluster. By default, both Vpcs are in this cluster.
    */
   readonly cluster?: string;
   /**
@@ -368,7 +368,7 @@ export interface VpcPeeringStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * An internal number that identifies the connection between the two Vpcs' routers in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
+   * An internal number that identifies the connection between the two Vpcs' routers in OVN. The number never changes, and Subnetes uses it to calculate the IP addresses at the ends of that connection.
    */
   readonly link?: number;
   /**
@@ -460,7 +460,7 @@ export interface RemoteClusterSpec {
    */
   readonly secret: string;
   /**
-   * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
+   * Which nodes may carry the traffic to the other cluster. A node is excluded if it is not Ready, or if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement: RemoteClusterPlacement;
   /**
@@ -468,13 +468,13 @@ export interface RemoteClusterSpec {
    */
   readonly mtu?: number;
   /**
-   * With Allowed, the link carries unencrypted packets if this cluster enforces encryption and the other cluster does not. The default is Denied.
+   * Decides what happens if this cluster enforces encryption and the other cluster does not. With Allowed, the clusters exchange unencrypted packets. With Denied, the default, no packets pass between them.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
 
 /**
- * Which nodes may carry the traffic to the other cluster, as border nodes. A node must also be Ready, and its NodeNetwork must not deny Gateways.
+ * Which nodes may carry the traffic to the other cluster. A node is excluded if it is not Ready, or if its NodeNetwork has spec.gateway: Denied.
  */
 export interface RemoteClusterPlacement {
   /**
@@ -504,7 +504,7 @@ export interface RemoteClusterStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -514,7 +514,7 @@ export interface RemoteClusterStatus {
    */
   readonly nodes?: readonly string[];
   /**
-   * Whether traffic between the two clusters is encrypted. The field is absent until the settings of both clusters agree.
+   * Whether traffic between the two clusters is encrypted. The field is absent until both clusters have compatible encryption settings.
    */
   readonly link?: 'Clear' | 'Encrypted';
   /**
@@ -522,7 +522,7 @@ export interface RemoteClusterStatus {
    */
   readonly offer?: ClusterOffer;
   /**
-   * The last valid copy of the nodes, peerings and Services that the other cluster has published for this cluster.
+   * The information that this cluster last read from the other cluster: its nodes, peerings and exported Services. If the other cluster publishes invalid information, the last valid copy stays here.
    */
   readonly heard?: ClusterOffer;
 }
@@ -532,27 +532,27 @@ export interface RemoteClusterStatus {
  */
 export interface ClusterOffer {
   /**
-   * The name of the cluster that publishes this information.
+   * Two connected clusters each publish their nodes, peerings and Services for the other to read. This field names the cluster that published the information.
    */
   readonly cluster: string;
   /**
-   * The publishing cluster's border nodes, which carry the traffic between the two clusters.
+   * The nodes that carry traffic between the two connected clusters. Each cluster lists only the nodes on its own side.
    */
   readonly nodes: readonly ClusterOfferNode[];
   /**
-   * The MTU of the network between the two clusters, according to the cluster that publishes this information.
+   * The MTU of the network between the two connected clusters. Each cluster publishes the value that it assumes.
    */
   readonly mtu?: number;
   /**
-   * Whether the publishing cluster encrypts traffic between the clusters. With Required, it refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If absent, it does not encrypt.
+   * Each of two connected clusters publishes here whether it encrypts the traffic between them. With Required, the cluster refuses unencrypted traffic. With Preferred, it also accepts unencrypted traffic. If the field is absent, the cluster does not encrypt this traffic.
    */
   readonly encryption?: 'Required' | 'Preferred';
   /**
-   * The Services that the publishing cluster exports to the other cluster.
+   * The Services that one cluster exports, so that pods of the connected cluster can use them.
    */
   readonly services?: readonly ClusterOfferService[];
   /**
-   * The publishing cluster's VpcPeerings with the other cluster.
+   * The VpcPeerings between the two connected clusters. Each cluster publishes a list of the VpcPeerings that exist on its side.
    */
   readonly peerings: readonly ClusterOfferPeering[];
 }
@@ -604,7 +604,7 @@ export interface ClusterOfferService {
    */
   readonly ports: readonly ClusterOfferPort[];
   /**
-   * The ready endpoints of the exported Service that the other cluster can reach, grouped by Vpc and ports.
+   * The ready endpoints of the exported Service, grouped by Vpc and ports. The list has only endpoints that the importing cluster can reach.
    */
   readonly slices: readonly ClusterOfferSlice[];
 }
@@ -614,7 +614,7 @@ export interface ClusterOfferService {
  */
 export interface ClusterOfferPort {
   /**
-   * The port's name, which matches a port of the Service to a port of its endpoints.
+   * The port's name. A port of the Service forwards to the endpoints' port with the same name.
    */
   readonly name?: string;
   /**
@@ -636,11 +636,11 @@ export interface ClusterOfferPort {
  */
 export interface ClusterOfferSlice {
   /**
-   * The Vpc in which these endpoints run, in the exporting cluster.
+   * The Vpc that contains these endpoints of the Service. The Vpc is in the cluster that exports the Service.
    */
   readonly vpc: string;
   /**
-   * The ports of these endpoints.
+   * The ports on which this group of the Service's endpoints listens.
    */
   readonly ports: readonly ClusterOfferPort[];
   /**
@@ -668,23 +668,23 @@ export interface ClusterOfferEndpoint {
  */
 export interface ClusterOfferPeering {
   /**
-   * The peered Vpc in the cluster that publishes this information.
+   * The local Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster A.
    */
   readonly vpc: string;
   /**
-   * The peered Vpc in the cluster that reads this information.
+   * The remote Vpc of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, the field names the Vpc in cluster B.
    */
   readonly peer: string;
   /**
-   * The address ranges of the publishing cluster's Vpc that the other cluster may reach.
+   * The local address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges in A that B may reach.
    */
   readonly cidrs: readonly string[];
   /**
-   * The address ranges that the publishing cluster's Vpc routes to the other cluster.
+   * The remote address ranges of a VpcPeering between two clusters. If cluster A publishes this entry for cluster B, these are the ranges that A routes to B.
    */
   readonly peerCidrs: readonly string[];
   /**
-   * The size of the largest packet that every pod of the publishing cluster's Vpc can receive.
+   * The size of the largest packet that all pods of a peered Vpc can receive. Each cluster publishes this size for its own Vpc.
    */
   readonly mtu?: number;
 }
@@ -694,11 +694,11 @@ export interface ClusterOfferPeering {
  */
 export interface SubnetSpec {
   /**
-   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services, and also for pods if spec.vpc is set. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
+   * An Overlay Subnet is a virtual network in a Vpc. An External Subnet describes a physical network, and provides addresses for Gateways, floating IPs and Services. If an External Subnet names a Vpc in spec.vpc, it can give addresses to pods too. An Unmanaged Subnet is a plain layer 2 network for additional interfaces, without address management, router or policies. Default: "Overlay".
    */
   readonly type: 'Overlay' | 'External' | 'Unmanaged';
   /**
-   * The Vpc that this Subnet belongs to. An External Subnet needs a Vpc only to serve pods, and an Unmanaged Subnet cannot have one.
+   * The Vpc that this Subnet belongs to. A Subnet of type External (a physical network) needs a Vpc only if pods get addresses from it. A Subnet of type Unmanaged (plain layer 2) cannot belong to a Vpc.
    */
   readonly vpc?: string;
   /**
@@ -706,11 +706,11 @@ export interface SubnetSpec {
    */
   readonly physical?: SubnetPhysical;
   /**
-   * The Subnet's address ranges, at most one for IPv4 and one for IPv6. Only a Subnet of type Unmanaged has none. While pods run, you can replace a range by a wider range that contains it, or append a range of the other address family. Default: [].
+   * The Subnet's address ranges, at most one for IPv4 and one for IPv6. Every Subnet needs a range, except a plain layer 2 Subnet (type Unmanaged). Even while pods use the Subnet, you can replace a range by a wider range that contains it, or append a range of the other address family. Default: [].
    */
   readonly cidrs: readonly string[];
   /**
-   * The addresses of the Subnet's router, at most one of each family. The default is the first address of the range, and does not change when the range grows. In an External Subnet, write the physical router's address for each family.
+   * The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -718,7 +718,7 @@ export interface SubnetSpec {
    */
   readonly excludes?: readonly string[];
   /**
-   * Parts of the Subnet's range that are reserved for selected pods. Other pods get addresses outside all pools. If two pools contain the same address, the address belongs to the first pool.
+   * Parts of the Subnet's range that are reserved for selected pods. A pod that no pool selects gets an address from the rest of the Subnet. If two pools contain the same address, the address belongs to the pool that is listed first.
    */
   readonly pools?: readonly SubnetPool[];
   /**
@@ -738,7 +738,7 @@ export interface SubnetSpec {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * If several Subnets select a pod, the Subnet with the smallest priority comes first. Default: 500.
+   * If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses. Default: 500.
    */
   readonly priority: number;
   /**
@@ -746,11 +746,11 @@ export interface SubnetSpec {
    */
   readonly allowedNamespaces: SubnetAllowedNamespaces;
   /**
-   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
+   * The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
-   * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
+   * Permits virtual IPs in this Subnet. A virtual IP is an address that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
    */
   readonly virtualIPs?: SubnetVirtualIPs;
   /**
@@ -758,7 +758,7 @@ export interface SubnetSpec {
    */
   readonly limits?: SubnetLimits;
   /**
-   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
+   * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos: SubnetQoS;
   /**
@@ -766,7 +766,7 @@ export interface SubnetSpec {
    */
   readonly egress: SubnetEgress;
   /**
-   * Which sources may open connections into this Subnet; pods of the Subnet itself and the kubelet's probes always may. Default: {"mode":"Open"}.
+   * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction. Default: {"mode":"Open"}.
    */
   readonly isolation: SubnetIsolation;
   /**
@@ -774,7 +774,7 @@ export interface SubnetSpec {
    */
   readonly dhcp: SubnetDhcp;
   /**
-   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
+   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
    */
   readonly evpn?: SubnetEVPN;
   /**
@@ -792,7 +792,7 @@ export interface SubnetPhysical {
    */
   readonly providerNetwork: string;
   /**
-   * The addresses of the Vpc's router on this network, at most one of each family. If omitted, the router takes free addresses.
+   * The addresses that the Vpc's virtual router uses on the physical network, at most one for IPv4 and one for IPv6. If omitted, Subnetes allocates free addresses to the router.
    */
   readonly routerAddresses?: readonly string[];
   /**
@@ -806,11 +806,11 @@ export interface SubnetPhysical {
  */
 export interface SubnetPool {
   /**
-   * The pool's name in this list.
+   * A name that identifies this address pool.
    */
   readonly name: string;
   /**
-   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. If a dual-stack Subnet's pool lists only IPv4 addresses, the pool's pods get IPv6 addresses that are in no pool, and the reverse.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
    */
   readonly ranges: readonly string[];
   /**
@@ -828,7 +828,7 @@ export interface SubnetPool {
  */
 export interface SubnetAllowedNamespaces {
   /**
-   * Served permits the namespaces whose pods get their addresses from this Subnet anyway. Selector permits the namespaces that allowedNamespaces.selector matches. All permits every namespace, and None permits no namespace. Default: "Served".
+   * Which namespaces may request addresses explicitly, by naming this Subnet in an IP object or a NetworkAttachment. With the value Served, a namespace is permitted if its pods already get their addresses from this Subnet automatically. With the value Selector, a namespace is permitted if it matches allowedNamespaces.selector. The value All permits every namespace, and None permits no namespace. Default: "Served".
    */
   readonly from: 'Served' | 'Selector' | 'All' | 'None';
   /**
@@ -838,7 +838,7 @@ export interface SubnetAllowedNamespaces {
 }
 
 /**
- * Permits virtual IPs in this Subnet, which are addresses that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
+ * Permits virtual IPs in this Subnet. A virtual IP is an address that a program such as keepalived moves between pods. If omitted, no namespace may create a virtual IP in the Subnet.
  */
 export interface SubnetVirtualIPs {
   /**
@@ -858,7 +858,7 @@ export interface SubnetLimits {
 }
 
 /**
- * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks.
+ * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks.
  */
 export interface SubnetQoS {
   /**
@@ -894,37 +894,37 @@ export interface SubnetRateLimit {
  */
 export interface SubnetEgress {
   /**
-   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc has a nodeAttachment, and None otherwise. Default: "Auto".
+   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise. Default: "Auto".
    */
   readonly mode: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
-   * The Gateways to use if egress.mode is Centralized. Traffic is spread over those Ready Gateways that have the smallest spec.priority.
+   * The Gateways through which the Subnet's outgoing traffic leaves if egress.mode is Centralized. Traffic uses the Ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
    */
   readonly gateways?: readonly string[];
   /**
-   * Whether packets leave with an address of the node (Distributed) or of the Gateway (Centralized) instead of the pod's own. Default: "Enabled".
+   * Whether outgoing packets get a new source address (SNAT). If egress.mode is Distributed, the new source is the address of the pod's node. If egress.mode is Centralized, it is the address of the Gateway through which the packets leave. Default: "Enabled".
    */
   readonly snat: 'Enabled' | 'Disabled';
   /**
-   * The source addresses for SNAT, chosen from the Gateways' addresses and at most one of each family. The default is each Gateway's first address.
+   * The source addresses that outgoing packets get (SNAT), at most one for IPv4 and one for IPv6. Each address must belong to a Gateway in egress.gateways. By default, each Gateway uses the first of its external addresses.
    */
   readonly snatAddresses?: readonly string[];
   /**
-   * Destinations to which packets leave with the pod's own address, for example the ranges of an on-premises network.
+   * Destinations that are exempt from SNAT, for example the ranges of an on-premises network. Packets to these destinations keep the pod's address as their source.
    */
   readonly snatExceptions?: readonly string[];
 }
 
 /**
- * Which sources may open connections into this Subnet; pods of the Subnet itself and the kubelet's probes always may.
+ * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
  */
 export interface SubnetIsolation {
   /**
-   * Open: any source with a route may connect; Private: only the sources in allowFrom may. Default: "Open".
+   * With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet. Default: "Open".
    */
   readonly mode: 'Open' | 'Private';
   /**
-   * The Subnets and ranges that may open connections into this Private Subnet.
+   * The Subnets and ranges that may open connections into this Subnet if isolation.mode is Private.
    */
   readonly allowFrom?: readonly SubnetPeer[];
 }
@@ -942,7 +942,7 @@ export interface SubnetPeer {
    */
   readonly cidr?: string;
   /**
-   * The ports of the pods to which this source may connect; absent means every protocol and port.
+   * The destination ports to which the allowed source may connect. The default is every protocol and port.
    */
   readonly ports?: readonly PortRange[];
 }
@@ -974,11 +974,11 @@ export interface SubnetDhcp {
 }
 
 /**
- * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. A BGPPeer must announce the Subnet, and you need OVN 26.03.
+ * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
  */
 export interface SubnetEVPN {
   /**
-   * The VXLAN network identifier that the fabric has for this network.
+   * The VXLAN network identifier (VNI) that your EVPN fabric uses for this Subnet.
    */
   readonly vni: number;
 }
@@ -1014,13 +1014,13 @@ export interface SubnetStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
+   * When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so still have the previous settings.
    */
   readonly editedAt?: string;
   /**
@@ -1032,7 +1032,7 @@ export interface SubnetStatus {
    */
   readonly logicalSwitch?: string;
   /**
-   * The ranges that the Subnet currently uses. If you widen spec.cidrs, this field changes only when the wider range overlaps no other network.
+   * The ranges that the Subnet currently uses. If you widen spec.cidrs, the wider range appears here only if it overlaps no other network.
    */
   readonly cidrs?: readonly string[];
   /**
@@ -1048,7 +1048,7 @@ export interface SubnetStatus {
    */
   readonly gateways?: readonly string[];
   /**
-   * The addresses of the Vpc's router on the physical network, through which pods of an External Subnet reach Services and other Subnets.
+   * The addresses of the Vpc's virtual router on the physical network. Pods that are directly on that network (in a Subnet of type External) use this router to reach Services and other Subnets.
    */
   readonly router?: readonly string[];
   /**
@@ -1086,7 +1086,7 @@ export interface SubnetStatus {
  */
 export interface SubnetEgressStatus {
   /**
-   * The egress mode that is in effect.
+   * How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or not at all (None).
    */
   readonly mode?: 'Distributed' | 'Centralized' | 'None';
   /**
@@ -1144,7 +1144,7 @@ export interface SubnetServedNamespaces {
    */
   readonly serving?: number;
   /**
-   * The namespaces that this Subnet selects, but whose pods use a Subnet of another Vpc that takes precedence.
+   * The namespaces that match this Subnet's selector, but whose pods get their addresses from another Subnet. The other Subnet is in a different Vpc, selects the same namespaces and takes precedence.
    */
   readonly shadowed?: readonly SubnetShadowedNamespace[];
 }
@@ -1158,7 +1158,7 @@ export interface SubnetShadowedNamespace {
    */
   readonly namespace: string;
   /**
-   * The Subnet that the namespace's pods use instead.
+   * The Subnet that takes precedence over this one, and gives the namespace's pods their addresses.
    */
   readonly by: string;
 }
@@ -1172,11 +1172,11 @@ export interface VpcClassSpec {
    */
   readonly ranges: readonly VpcClassRange[];
   /**
-   * The ranges within which teams may choose their own ranges. Several teams may choose the same range. If omitted, teams cannot choose ranges.
+   * The address space within which a team may choose the CIDRs of its Subnets itself. Several teams may choose the same CIDR. If omitted, teams get only automatically allocated CIDRs.
    */
   readonly ownRanges?: readonly string[];
   /**
-   * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+   * The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
    */
   readonly limits: VpcClassLimits;
   /**
@@ -1196,15 +1196,15 @@ export interface VpcClassSpec {
    */
   readonly sharedVpc?: string;
   /**
-   * With sharedVpc: the Subnets and ranges that may open connections into every team's Subnets, besides the team itself.
+   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
    */
   readonly allowFrom?: readonly SubnetPeer[];
   /**
-   * Which pod interfaces use the Subnets of VpcClaims. With Additional, only the additional interfaces from NetworkAttachments do, and each pod's eth0 keeps its usual Subnet. With All, the default, eth0 uses them too.
+   * Which pod interfaces get addresses from the Subnets that a team requests with a VpcClaim. With All, the default, both eth0 and additional interfaces use these Subnets. With Additional, the VpcClaim does not affect eth0, and its Subnets serve only additional interfaces, which the team defines with NetworkAttachments.
    */
   readonly interfaces?: 'All' | 'Additional';
   /**
-   * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
+   * Permissions for teams to connect their networks to the outside through the nodes, for example to expose Services at NodePorts. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
    */
   readonly grants?: VpcClassGrants;
 }
@@ -1224,7 +1224,7 @@ export interface VpcClassRange {
 }
 
 /**
- * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+ * The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
  */
 export interface VpcClassLimits {
   /**
@@ -1240,7 +1240,7 @@ export interface VpcClassLimits {
    */
   readonly ipv4Addresses: number;
   /**
-   * The maximum number of entries in peers, over all VpcClaims of the namespace. If omitted, no peering is allowed.
+   * The maximum number of peerings that a namespace may request, counted over spec.peers of all its VpcClaims. If omitted, no peering is allowed.
    */
   readonly peerings?: number;
 }
@@ -1254,11 +1254,11 @@ export interface VpcClassVpc {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * The private address ranges that pods may reach when their traffic leaves with a node's address. The field applies to Vpcs without nodeAttachment, whose pods otherwise reach only public addresses. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. The limit applies separately to outgoing connections, and to incoming connections to the Services in exposedServices and sharedServices. The default is 16384, or no limit in a Vpc with nodeAttachment.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
    */
   readonly connectionsPerNode?: number;
 }
@@ -1268,7 +1268,7 @@ export interface VpcClassVpc {
  */
 export interface VpcClassSubnet {
   /**
-   * The maximum bandwidth of each pod in the Subnet, which no QoSPolicy can exceed, and whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
+   * Sets the maximum bandwidth of each pod in the Subnet. A QoSPolicy cannot raise this limit. The field also decides whether QoSPolicies may set DSCP marks. Default: {"marking":"Allowed"}.
    */
   readonly qos: SubnetQoS;
   /**
@@ -1276,7 +1276,7 @@ export interface VpcClassSubnet {
    */
   readonly dhcp: SubnetDhcp;
   /**
-   * Which workloads keep their addresses while their pod does not exist. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
+   * The kinds of workload that keep their IP addresses when their pod is deleted and recreated. A StatefulSet's pod keeps its addresses until you delete the StatefulSet, or until scaling down removes that pod. A stopped virtual machine keeps its addresses until you delete the machine. Default: "Never".
    */
   readonly retain: 'Never' | 'StatefulSets' | 'VirtualMachines' | 'StatefulSetsAndVirtualMachines';
   /**
@@ -1298,7 +1298,7 @@ export interface VpcClassGateway {
    */
   readonly external: VpcClassExternal;
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
   /**
@@ -1312,17 +1312,17 @@ export interface VpcClassGateway {
  */
 export interface VpcClassExternal {
   /**
-   * The External Subnet for new Gateways. Changing it does not move existing Gateways.
+   * The Subnet of type External (a physical network) from which new Gateways get their addresses. If you change the field, existing Gateways stay in the previous Subnet.
    */
   readonly subnet?: string;
   /**
-   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+   * If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
    */
   readonly nodeAddress?: boolean;
 }
 
 /**
- * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways.
+ * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
  */
 export interface GatewayPlacement {
   /**
@@ -1338,7 +1338,7 @@ export interface GatewayPlacement {
    */
   readonly preferredNodes?: readonly string[];
   /**
-   * With Always, the Gateway moves to a more preferred node as soon as that node is available. With Never, the Gateway stays on its current node until that node fails, is cordoned or may no longer run it. The default is Always.
+   * Whether the Gateway moves to a more preferred node when one becomes available. With Always, it moves at once. With Never, it stays on its current node until that node fails, is cordoned or is no longer eligible. The default is Always.
    */
   readonly failback?: 'Always' | 'Never';
 }
@@ -1372,29 +1372,29 @@ export interface OutsideRateLimit {
 }
 
 /**
- * Permissions for teams to send and receive traffic through the nodes. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
+ * Permissions for teams to connect their networks to the outside through the nodes, for example to expose Services at NodePorts. If omitted, teams have none of these permissions. Removing a permission takes effect at once.
  */
 export interface VpcClassGrants {
   /**
-   * Lets a VpcClaim's pods reach the outside with their node's address, by setting egress: Nodes in a Subnet.
+   * Permits a team's pods to reach external networks with their node's address. To use this permission, the team sets egress: Nodes for a Subnet in its VpcClaim.
    */
   readonly nodeEgress?: boolean;
   /**
-   * Lets a claim expose Services of its namespace at their NodePorts.
+   * Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
    */
   readonly exposedServices?: boolean;
   /**
-   * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
+   * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
    */
   readonly sharedServices?: VpcClassSharedServices;
 }
 
 /**
- * Lets a VpcClaim open Services of its namespace to selected pods of the default Vpc, such as an ingress controller.
+ * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
  */
 export interface VpcClassSharedServices {
   /**
-   * The namespaces whose pods in the default Vpc may connect.
+   * Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -1426,7 +1426,7 @@ export interface VpcClassStatus {
  */
 export interface VpcClaimSpec {
   /**
-   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
@@ -1434,7 +1434,7 @@ export interface VpcClaimSpec {
    */
   readonly routes?: readonly VpcClaimRoute[];
   /**
-   * The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+   * Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
@@ -1446,7 +1446,7 @@ export interface VpcClaimSpec {
    */
   readonly exposedServices?: readonly string[];
   /**
-   * The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+   * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -1468,19 +1468,19 @@ export interface VpcClaimSubnet {
    */
   readonly priority?: number;
   /**
-   * The prefix length of the automatically assigned IPv4 range, which can grow later. The default comes from the VpcClass.
+   * The prefix length of the IPv4 range that the controller allocates to the Subnet. You can widen the range later. The default comes from the namespace's VpcClass.
    */
   readonly prefixLength?: number;
   /**
-   * Ranges that you choose yourself, inside ownRanges of the VpcClass and at most one of each address family. If omitted, ranges are assigned automatically.
+   * The Subnet's address ranges, if you want to choose them yourself. List at most one for IPv4 and one for IPv6. They must lie inside the address space that the administrator permits in spec.ownRanges of the namespace's VpcClass. If you omit the field, the controller allocates the ranges.
    */
   readonly cidrs?: readonly string[];
   /**
-   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have floating IPs. If omitted, only pods with a floating IP reach the outside, except that pods leave through their node if the VpcClass has a sharedVpc.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
-   * The VpcClaim's other Subnets that may open connections into this Subnet. By default, all Subnets of the VpcClaim may.
+   * Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
    */
   readonly allowFrom?: readonly string[];
 }
@@ -1516,7 +1516,7 @@ export interface VpcClaimPeer {
    */
   readonly name: string;
   /**
-   * The metadata.uid of the other VpcClaim. If omitted, the controller records the uid when it first sees a VpcClaim with this name, so that a later VpcClaim with the same name does not inherit the peering.
+   * The metadata.uid of the VpcClaim to peer with. If you omit it, the controller records the uid when it first finds that VpcClaim. If someone later recreates that VpcClaim under the same name, the uid differs, so the new VpcClaim is not peered automatically.
    */
   readonly uid?: string;
 }
@@ -1530,7 +1530,7 @@ export interface VpcClaimAllocated {
    */
   readonly subnets?: readonly VpcClaimRanges[];
   /**
-   * The external addresses of the VpcClaim's Gateway. If the Gateway is created again, as after a restore, it gets these addresses if they are free.
+   * The external addresses of the VpcClaim's Gateway. A recreated Gateway, for example after a restore from backup, gets the same addresses as long as they are still free.
    */
   readonly addresses?: readonly string[];
   /**
@@ -1570,13 +1570,13 @@ export interface VpcClaimStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. This is a copy of spec.allocated.peers, because kubectl replace would erase that field.
+   * The VpcClaims with which this VpcClaim has agreed to peer, each with its uid. The controller keeps this copy of spec.allocated.peers so that the list survives if kubectl replace overwrites the spec.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
@@ -1588,7 +1588,7 @@ export interface VpcClaimStatus {
    */
   readonly vpc?: string;
   /**
-   * The number of Subnets that the namespace has claimed, and its quota of Subnets, as kubectl get shows them.
+   * How many Subnets the namespace's VpcClaims use, and how many its quota allows. The value is text for a column of kubectl get.
    */
   readonly subnetsUsed?: string;
   /**
@@ -1600,7 +1600,7 @@ export interface VpcClaimStatus {
    */
   readonly subnets?: readonly VpcClaimSubnetStatus[];
   /**
-   * The External Subnet from which the team can request floating IPs.
+   * The Subnet on a physical network from which the team can request external addresses for its pods (floating IPs).
    */
   readonly externalSubnet?: string;
   /**
@@ -1608,7 +1608,7 @@ export interface VpcClaimStatus {
    */
   readonly addresses?: readonly string[];
   /**
-   * The quotas for each namespace. Lowering a quota does not remove what a namespace already has.
+   * The quotas for each namespace. If a quota is lowered, a namespace keeps the resources that it already has.
    */
   readonly limits?: VpcClassLimits;
   /**
@@ -1638,11 +1638,11 @@ export interface VpcClaimSubnetStatus {
    */
   readonly gateways?: readonly string[];
   /**
-   * How many addresses of one family there are, as decimal text.
+   * The numbers of total, used and free addresses of one address family. Each number is a decimal string.
    */
   readonly ipv4?: AddressUsage;
   /**
-   * How many addresses of one family there are, as decimal text.
+   * The numbers of total, used and free addresses of one address family. Each number is a decimal string.
    */
   readonly ipv6?: AddressUsage;
 }
@@ -1660,7 +1660,7 @@ export interface VpcClaimGrant {
    */
   readonly ranges: readonly VpcClaimRanges[];
   /**
-   * The Subnets to create for this VpcClaim. The default is one Subnet named pods, which selects all pods of the namespace, and reaches the outside in the way that the VpcClass provides.
+   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
@@ -1668,7 +1668,7 @@ export interface VpcClaimGrant {
    */
   readonly routes?: readonly VpcClaimRoute[];
   /**
-   * The VpcClaims whose networks to connect to this one. A connection works only while both VpcClaims list each other in peers.
+   * Other VpcClaims with which this VpcClaim's network should be peered. A peering works only while both VpcClaims list each other in peers.
    */
   readonly peers?: readonly VpcClaimPeer[];
   /**
@@ -1676,7 +1676,7 @@ export interface VpcClaimGrant {
    */
   readonly exposedServices?: readonly string[];
   /**
-   * The Services of this namespace that selected pods of the default Vpc, such as an ingress controller, can reach. The VpcClass selects these clients in grants.sharedServices.
+   * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
    */
   readonly sharedServices?: readonly string[];
 }
@@ -1694,27 +1694,27 @@ export interface IPSpec {
    */
   readonly interface: string;
   /**
-   * Makes this a floating IP, an address of an External Subnet that leads to the target pod. A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
+   * Makes this object a floating IP, which is an address at which external hosts reach the pod in spec.target. The address comes from a physical network (a Subnet of type External). A Gateway performs one-to-one NAT between the floating IP and the pod's own address.
    */
   readonly floating?: boolean;
   /**
-   * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
+   * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
    */
   readonly virtual?: IPVirtual;
   /**
-   * The addresses, at most one of each family. If you omit a family that the Subnet has, a free address of that family is allocated.
+   * The requested addresses, at most one for IPv4 and one for IPv6. If you list no address for one of the Subnet's ranges, the controller allocates a free address from that range.
    */
   readonly addresses?: readonly string[];
   /**
-   * The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the target is a virtual machine.
+   * The interface's MAC address. If omitted, the controller chooses one. You can change this field later only if the interface belongs to a virtual machine.
    */
   readonly mac?: string;
   /**
-   * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
+   * The pod or virtual machine that gets the addresses. If you omit the target, the addresses are reserved, and no pod gets them.
    */
   readonly target?: IPTarget;
   /**
-   * What happens after the pod is deleted: Retain keeps this object for the next pod of that name, Delete deletes it. Default: "Retain".
+   * What happens to this IP object when its pod is deleted. With Retain, the object stays, and the next pod with the same name gets its addresses. With Delete, the controller deletes the object. Default: "Retain".
    */
   readonly reclaimPolicy: 'Retain' | 'Delete';
   /**
@@ -1732,29 +1732,29 @@ export interface IPSpec {
 }
 
 /**
- * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines; the Subnet must permit that in spec.virtualIPs.
+ * Makes this a virtual IP, which keepalived or a similar program moves between pods or virtual machines. The Subnet must permit virtual IPs in its spec.virtualIPs.
  */
 export interface IPVirtual {
   /**
-   * The pods of this namespace that may take the addresses, on their interfaces in this Subnet; {} selects all.
+   * Selects the pods of this namespace that may hold the virtual IP. To hold the virtual IP, a pod must use an interface that is in the same Subnet as the virtual IP. An empty selector ({}) selects all pods.
    */
   readonly podSelector: LabelSelector;
 }
 
 /**
- * The pod or virtual machine that gets the addresses. If omitted, they stay reserved.
+ * The pod or virtual machine that gets the addresses. If you omit the target, the addresses are reserved, and no pod gets them.
  */
 export interface IPTarget {
   /**
-   * The kind of object that gets the addresses. The kind IP makes a floating IP lead to a virtual IP, which is itself an IP object. Only the controller may use the kinds Service, Gateway and Subnet.
+   * The kind of object that gets the addresses. The kind IP is for forwarding an external address (a floating IP) to an address that moves between pods (a virtual IP). In that case, set target.name to the name of the IP object that defines the virtual IP. Only the controller may use the kinds Service, Gateway and Subnet.
    */
   readonly kind: 'Pod' | 'VirtualMachine' | 'Service' | 'Gateway' | 'Subnet' | 'IP';
   /**
-   * The name of the target, in the namespace of this IP object. The target need not exist yet.
+   * The name of the pod or other object that gets the addresses. That object must be in the same namespace as this IP object, but need not exist yet.
    */
   readonly name: string;
   /**
-   * The uid of the target. Only the controller writes this field.
+   * The uid of the pod or other object that gets the addresses. Only the controller writes this field.
    */
   readonly uid?: string;
 }
@@ -1764,11 +1764,11 @@ export interface IPTarget {
  */
 export interface IPAttachment {
   /**
-   * The NetworkAttachment that gives the pod the interface, or that chooses the device of eth0.
+   * The name of the NetworkAttachment that configured this interface of the pod.
    */
   readonly name?: string;
   /**
-   * The additional interfaces that Subnetes creates together with the pod's eth0. Only the IP object of eth0 has this field.
+   * The pod's additional interfaces, which Subnetes creates at the same time as eth0. Each interface has its own IP object, and only the IP object for eth0 has this list.
    */
   readonly interfaces?: readonly string[];
   /**
@@ -1800,7 +1800,7 @@ export interface PodRoute {
  */
 export interface PodDevice {
   /**
-   * Uses an SR-IOV virtual function as the interface. The value is the name of the device plugin's resource that a container of the pod requests, for example vendor.com/vf.
+   * Uses an SR-IOV virtual function as the interface. The value is the name of a device plugin resource, for example vendor.com/vf. A container of the pod must request that resource.
    */
   readonly resource?: string;
   /**
@@ -1814,7 +1814,7 @@ export interface PodDevice {
  */
 export interface PodVhostUser {
   /**
-   * The emptyDir volume of the pod in which the program creates the socket, named after the interface, for example net1.sock.
+   * The name of an emptyDir volume of the pod. The application creates its vhost-user socket in this volume. The socket is named after the interface, for example net1.sock.
    */
   readonly volume: string;
 }
@@ -1832,7 +1832,7 @@ export interface IPStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -1862,7 +1862,7 @@ export interface IPStatus {
    */
   readonly uid?: string;
   /**
-   * The pod that runs the virtual machine; absent for other targets.
+   * If the addresses belong to a virtual machine, this field names the pod that runs the machine. Otherwise the field is absent.
    */
   readonly pod?: string;
   /**
@@ -1874,19 +1874,19 @@ export interface IPStatus {
    */
   readonly port?: string;
   /**
-   * For a floating IP or a LoadBalancer address, the Gateway that receives the address's traffic. In the IP object of a pod that has a floating IP, the Gateway through which the pod's replies leave.
+   * If this IP object holds an external address of a pod (a floating IP) or of a LoadBalancer Service, the field names the Gateway that receives traffic to that address. A pod with a floating IP also has an IP object for its internal address. In that object, the field names the Gateway through which the pod's replies leave.
    */
   readonly gateway?: string;
   /**
-   * For a floating IP, the Vpc of the target pod.
+   * If this object is a floating IP, the field names the Vpc of the pod that receives its traffic.
    */
   readonly vpc?: string;
   /**
-   * For a virtual IP, the pod that most recently claimed each address by ARP or neighbour discovery. An address that no selected pod holds is not listed.
+   * If this object is a virtual IP, whose addresses move between pods, the field shows which pod currently holds each address. The holder is the pod that most recently claimed the address by ARP or neighbour discovery. An address is listed only while a pod that matches spec.virtual.podSelector holds it.
    */
   readonly holders?: readonly IPHolder[];
   /**
-   * The node of the target pod, if that node performs the NAT for this floating IP instead of the Gateway's active node.
+   * The node that performs the NAT for this floating IP. The field is present only if the NAT happens on the target pod's own node instead of the Gateway's node.
    */
   readonly translatedOn?: string;
   /**
@@ -1926,7 +1926,7 @@ export interface IPHolder {
    */
   readonly address: string;
   /**
-   * The pod that holds the address, or the pod of the virtual machine that holds it.
+   * The pod that currently holds the virtual IP. If a virtual machine holds it, this is the pod that runs the machine.
    */
   readonly pod: string;
   /**
@@ -1948,45 +1948,45 @@ export interface GatewaySpec {
    */
   readonly priority: number;
   /**
-   * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
+   * How the Gateway connects to external networks. It either has its own addresses on a physical network, or uses the address of the node that it currently runs on.
    */
   readonly external: GatewayExternal;
   /**
-   * Which node translates floating IPs. With Centralized, the Gateway's active node does. With Distributed, the pod's node does, if that node has a dedicated NIC in the physical network and the pod is not an endpoint of a Service on this Gateway. Default: "Centralized".
+   * Which node performs the NAT between a pod's external address (floating IP) and its internal address. With Centralized, the node that runs the Gateway performs it. With Distributed, the pod's own node performs the NAT, provided that it has a NIC on the Gateway's physical network and does not use that NIC for its own traffic. Even with Distributed, the Gateway's node performs the NAT for virtual machines and virtual IPs. If a LoadBalancer Service receives its traffic through this Gateway, the Gateway's node performs the NAT for that Service's pods too. Default: "Centralized".
    */
   readonly floatingAddresses: 'Centralized' | 'Distributed';
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network, and its NodeNetwork must not deny Gateways. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
   /**
-   * Rate limits for the total traffic through the Gateway, including its floating IPs and Services. The default is no limit.
+   * Rate limits for the total traffic through the Gateway, including the traffic of floating IPs and LoadBalancer Services. The default is no limit.
    */
   readonly qos?: OutsideQoS;
 }
 
 /**
- * How the Gateway connects to the outside: through a physical network on which it has its own addresses, or with its active node's address.
+ * How the Gateway connects to external networks. It either has its own addresses on a physical network, or uses the address of the node that it currently runs on.
  */
 export interface GatewayExternal {
   /**
-   * The External Subnet from which the Gateway gets its addresses.
+   * The Subnet from which the Gateway gets its addresses. It must have the type External, which describes a physical network.
    */
   readonly subnet?: string;
   /**
-   * The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you omit an address family that the External Subnet has, Subnetes allocates an address of that family.
+   * The Gateway's external addresses. The first IPv4 address and the first IPv6 address belong to the Gateway's own interface, and are the default for SNAT. If you list no address for one of the ranges of external.subnet, Subnetes allocates a free address from that range.
    */
   readonly addresses?: readonly string[];
   /**
-   * The physical routers that share the outgoing traffic. The default is spec.gateways of the External Subnet.
+   * The addresses of the physical routers over which the Gateway spreads its outgoing traffic. By default, the Gateway uses the routers of its physical network. It reads their addresses from spec.gateways of the Subnet in external.subnet.
    */
   readonly nextHops?: readonly string[];
   /**
-   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first address. Default: "Disabled".
+   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses. Default: "Disabled".
    */
   readonly bfd: 'Enabled' | 'Disabled';
   /**
-   * If true, traffic leaves with the address of the Gateway's active node, so the Gateway needs no physical network. Set either this field or subnet.
+   * If true, outgoing traffic gets the source address of the node that currently runs the Gateway, so the Gateway needs no physical network of its own. Set either this field or external.subnet.
    */
   readonly nodeAddress?: boolean;
 }
@@ -2004,13 +2004,13 @@ export interface GatewayStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * The Gateway's external addresses, beginning with the default addresses for SNAT. With external.nodeAddress, these are the InternalIPs of the active node.
+   * The Gateway's external addresses. The list starts with the default source addresses for outgoing traffic (SNAT). If spec.external.nodeAddress is true, the list has the InternalIPs of the node that currently runs the Gateway.
    */
   readonly addresses?: readonly string[];
   /**
@@ -2018,7 +2018,7 @@ export interface GatewayStatus {
    */
   readonly activeNode?: string;
   /**
-   * An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. Subnetes derives that connection's IP addresses from the number, which never changes.
+   * An internal number that identifies the connection between the Gateway and its Vpc's router in OVN. The number never changes, and Subnetes uses it to calculate the IP addresses at the ends of that connection.
    */
   readonly link?: number;
   /**
@@ -2030,7 +2030,7 @@ export interface GatewayStatus {
    */
   readonly subnets?: number;
   /**
-   * The Gateway's active and standby nodes, and the selected nodes that are unable to run the Gateway.
+   * The Gateway's active node and its standby nodes. The list also shows nodes that match spec.placement but are unable to run the Gateway.
    */
   readonly nodes?: readonly GatewayNode[];
 }
@@ -2058,15 +2058,15 @@ export interface GatewayNode {
  */
 export interface EgressSpec {
   /**
-   * Selects namespaces; an empty selector selects all.
+   * Selects the namespaces to whose pods this Egress applies. An empty selector selects all namespaces.
    */
   readonly namespaceSelector: LabelSelector;
   /**
-   * Selects pods in these namespaces. The default is all pods.
+   * Selects pods within the namespaces that namespaceSelector matches. The default is all pods of these namespaces.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The order among Egresses that select the same pod: the smallest number wins. Default: 500.
+   * If several Egresses select the same pod, the Egress with the smallest priority takes precedence. Default: 500.
    */
   readonly priority: number;
   /**
@@ -2074,7 +2074,7 @@ export interface EgressSpec {
    */
   readonly destinations?: readonly string[];
   /**
-   * The Gateways through which the pods leave. They must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic is spread over those ready Gateways that have the smallest spec.priority.
+   * The Gateways that carry the outgoing traffic of the selected pods. The Gateways must all belong to one Vpc, and the Egress applies only to pods of that Vpc. Traffic uses the ready Gateway with the smallest spec.priority, and Gateways with equal priority share the traffic.
    */
   readonly gateways: readonly string[];
   /**
@@ -2082,11 +2082,11 @@ export interface EgressSpec {
    */
   readonly snat: 'Enabled' | 'Disabled';
   /**
-   * A LoadBalancer Service whose external addresses the pods use as their source addresses, even after these addresses change. One of the Egress's Gateways must serve the Service.
+   * Names a LoadBalancer Service. The pods' outgoing traffic uses that Service's external addresses as its source addresses. If the Service's addresses change, the source addresses change with them. The Service must receive its traffic through one of the Gateways in spec.gateways.
    */
   readonly snatService?: ServiceName;
   /**
-   * The source addresses, at most one per family, from external.addresses of the Gateways. The default is the first address of each Gateway.
+   * The source addresses for the pods' outgoing traffic, at most one for IPv4 and one for IPv6. Each address must be in spec.external.addresses of a Gateway that this Egress lists. By default, each Gateway uses the first of its external addresses.
    */
   readonly snatAddresses?: readonly string[];
 }
@@ -2104,7 +2104,7 @@ export interface EgressStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -2132,11 +2132,11 @@ export interface EgressStatus {
  */
 export interface EgressPods {
   /**
-   * The number of running pods in the Vpc that this Egress selects.
+   * The number of running pods that this Egress selects. A pod is counted only if it is in the same Vpc as the Gateways that the Egress lists.
    */
   readonly selected?: number;
   /**
-   * The number of selected pods for which another setting overrides this Egress, such as an Egress with a smaller priority.
+   * The number of selected pods for which this Egress is overridden, for example by another Egress with a smaller priority number.
    */
   readonly shadowed?: number;
 }
@@ -2150,7 +2150,7 @@ export interface NetworkAttachmentSpec {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and spec.device applies to its primary interface instead.
+   * The name of the additional interface in the pod, for example net1. If you write eth0, the pod gets no additional interface, and its primary interface uses the device in spec.device, such as an SR-IOV virtual function.
    */
   readonly interface: string;
   /**
@@ -2162,15 +2162,15 @@ export interface NetworkAttachmentSpec {
    */
   readonly priority: number;
   /**
-   * When a pod gets the interface. With WithPod, every selected pod gets it at its start. With OnRequest, a pod must request it through Multus, and the controller creates a NetworkAttachmentDefinition with this object's name for that purpose. Default: "WithPod".
+   * When a pod gets the additional interface. With the value WithPod, every selected pod gets the interface when it starts. With OnRequest, a pod must request the interface through Multus. For these requests, the controller creates a NetworkAttachmentDefinition with the same name as this object. Default: "WithPod".
    */
   readonly provision: 'WithPod' | 'OnRequest';
   /**
-   * Destinations that the pod reaches through this interface, besides its Subnet.
+   * Additional destinations that the pod routes through this interface. The interface's own Subnet needs no entry.
    */
   readonly routes?: readonly PodRoute[];
   /**
-   * Services that should lead to the pods' addresses on this interface, instead of on eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
+   * Services that should send their traffic to the pods' additional interface instead of eth0. The Services must be in this namespace and have no selector, because the controller writes their EndpointSlices.
    */
   readonly services?: readonly string[];
   /**
@@ -2192,7 +2192,7 @@ export interface NetworkAttachmentStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so missed it.
+   * When the controller noticed the last edit of the spec. Subnetes uses this time to find pods that started just before the edit, and so still have the previous settings.
    */
   readonly editedAt?: string;
   /**
@@ -2214,7 +2214,7 @@ export interface NetworkAttachmentPods {
    */
   readonly pending?: number;
   /**
-   * The number of selected pods that get an interface of this name from another NetworkAttachment instead.
+   * The number of selected pods for which another NetworkAttachment takes precedence, because it defines an interface with the same name.
    */
   readonly shadowed?: number;
 }
@@ -2228,25 +2228,25 @@ export interface QoSPolicySpec {
    */
   readonly podSelector: LabelSelector;
   /**
-   * The order among the policies that select one pod: the smaller number wins. Default: 500.
+   * If several QoSPolicies select the same pod, the one with the smallest priority takes precedence. Default: 500.
    */
   readonly priority: number;
   /**
-   * The limit for received traffic that no rule matches.
+   * The rate limit for the traffic that a pod receives. It applies to packets that match no entry of spec.rules.
    */
   readonly ingress?: QoSPolicyIngress;
   /**
-   * The limit and the DSCP mark for sent traffic that no rule matches.
+   * The rate limit and the DSCP mark for the traffic that a pod sends. They apply to packets that match no entry of spec.rules.
    */
   readonly egress?: QoSPolicyEgress;
   /**
-   * Separate limits and DSCP marks for parts of the traffic. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
+   * Separate limits and DSCP marks for traffic with specific addresses or ports. The first matching rule applies to a packet. Traffic that matches a rule does not count towards the limits in spec.ingress and spec.egress.
    */
   readonly rules?: readonly QoSPolicyRule[];
 }
 
 /**
- * The limit for received traffic that no rule matches.
+ * The rate limit for the traffic that a pod receives. It applies to packets that match no entry of spec.rules.
  */
 export interface QoSPolicyIngress {
   /**
@@ -2260,7 +2260,7 @@ export interface QoSPolicyIngress {
 }
 
 /**
- * The limit and the DSCP mark for sent traffic that no rule matches.
+ * The rate limit and the DSCP mark for the traffic that a pod sends. They apply to packets that match no entry of spec.rules.
  */
 export interface QoSPolicyEgress {
   /**
@@ -2272,7 +2272,7 @@ export interface QoSPolicyEgress {
    */
   readonly burst?: string;
   /**
-   * The DSCP value that packets get.
+   * The DSCP value to set in the packets that the pod sends.
    */
   readonly dscp?: number;
 }
@@ -2282,11 +2282,11 @@ export interface QoSPolicyEgress {
  */
 export interface QoSPolicyRule {
   /**
-   * The rule's name in this list.
+   * A name that identifies this rule.
    */
   readonly name: string;
   /**
-   * The direction of the packets, seen from the pod: Ingress is what it receives.
+   * Which packets the rule matches. Ingress means the packets that the pod receives, and Egress the packets that it sends.
    */
   readonly direction: 'Ingress' | 'Egress';
   /**
@@ -2342,7 +2342,7 @@ export interface QoSPolicyPods {
    */
   readonly selected?: number;
   /**
-   * The number of selected pods to which another QoSPolicy with the same priority applies instead.
+   * The number of selected pods for which this QoSPolicy is overridden, for example by another QoSPolicy with the same priority.
    */
   readonly shadowed?: number;
 }
@@ -2352,15 +2352,15 @@ export interface QoSPolicyPods {
  */
 export interface SecurityGroupSpec {
   /**
-   * Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If omitted, no pod is selected by its labels.
+   * Selects the pods of this namespace that are members of the group. An empty selector selects all pods. If you omit the field, the group's only members are the interfaces that ipSelector selects.
    */
   readonly podSelector?: LabelSelector;
   /**
-   * The interfaces of the selected pods that are members. The default is eth0.
+   * Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
    */
   readonly interfaces?: readonly string[];
   /**
-   * Adds interfaces to the group by the labels of their IP objects in this namespace, which is useful for virtual machines. If omitted, no interface is added in this way.
+   * Selects IP objects in this namespace by their labels. Each IP object represents one network interface, which then becomes a member of the SecurityGroup. Selecting IP objects is useful for adding virtual machines to the group. If omitted, no IP object is selected.
    */
   readonly ipSelector?: LabelSelector;
   /**
@@ -2382,7 +2382,7 @@ export interface SecurityGroupRule {
    */
   readonly name: string;
   /**
-   * The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows all.
+   * The allowed sources of an ingress rule, or the allowed destinations of an egress rule. If omitted, the rule allows every source or destination.
    */
   readonly peers?: readonly SecurityGroupPeer[];
   /**
@@ -2396,7 +2396,7 @@ export interface SecurityGroupRule {
  */
 export interface SecurityGroupPeer {
   /**
-   * The name of a SecurityGroup. The rule matches those members of that group that are in the same Vpc or in a peered Vpc.
+   * The name of a SecurityGroup whose members the rule matches. A member matches only if it is in the same Vpc as the pod that the rule protects, or in a peered Vpc.
    */
   readonly group?: string;
   /**
@@ -2440,7 +2440,7 @@ export interface SecurityGroupStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -2468,7 +2468,7 @@ export interface MirrorSessionSpec {
    */
   readonly sink: MirrorSessionSink;
   /**
-   * How long the session runs, in seconds after status.startedAt. You can change the value while the session runs, and after it has expired. Default: 3600.
+   * How long the session runs, in seconds after status.startedAt. You can change the value while the session runs. If the session has expired, you can raise the value to resume it. Default: 3600.
    */
   readonly expiresAfterSeconds: number;
 }
@@ -2556,7 +2556,7 @@ export interface MirrorSessionStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
@@ -2590,13 +2590,13 @@ export interface MirrorSessionStatus {
    */
   readonly mechanism?: 'OpenVSwitch';
   /**
-   * The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
+   * The VXLAN tunnel that carries mirrored packets between nodes, if the mirrored pods and the pod that receives the copies run on different nodes.
    */
   readonly relay?: MirrorSessionRelay;
 }
 
 /**
- * The VXLAN tunnel through which other nodes send copies to the node of the receiving pod.
+ * The VXLAN tunnel that carries mirrored packets between nodes, if the mirrored pods and the pod that receives the copies run on different nodes.
  */
 export interface MirrorSessionRelay {
   /**
@@ -2608,7 +2608,7 @@ export interface MirrorSessionRelay {
    */
   readonly address?: string;
   /**
-   * The VXLAN network identifier of the copies.
+   * The VXLAN network identifier of the tunnel that carries mirrored packets between nodes.
    */
   readonly key: number;
 }
@@ -2618,7 +2618,7 @@ export interface MirrorSessionRelay {
  */
 export interface LoadBalancerIPPoolSpec {
   /**
-   * The External Subnet (physical network) from which Services get their addresses. The Service's Vpc needs a Gateway on this Subnet, which receives the traffic.
+   * The External Subnet (physical network) from which Services get their addresses. A Gateway receives the traffic to these addresses, so the Service's Vpc needs a Gateway that is connected to this Subnet.
    */
   readonly subnet?: string;
   /**
@@ -2642,13 +2642,13 @@ export interface LoadBalancerIPPoolSpec {
    */
   readonly requireLoadBalancerClass?: boolean;
   /**
-   * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
+   * Quotas for each namespace. They apply only if the pool lists its own addresses in spec.cidrs or spec.ranges, instead of taking them from a Subnet. The default is no limit.
    */
   readonly limits?: LoadBalancerIPPoolLimits;
 }
 
 /**
- * Quotas for each namespace, in a pool that has cidrs or ranges. The default is no limit.
+ * Quotas for each namespace. They apply only if the pool lists its own addresses in spec.cidrs or spec.ranges, instead of taking them from a Subnet. The default is no limit.
  */
 export interface LoadBalancerIPPoolLimits {
   /**
@@ -2670,11 +2670,11 @@ export interface LoadBalancerIPPoolStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * How many addresses of one family there are, as decimal text.
+   * The numbers of total, used and free addresses of one address family. Each number is a decimal string.
    */
   readonly ipv4?: AddressUsage;
   /**
-   * How many addresses of one family there are, as decimal text.
+   * The numbers of total, used and free addresses of one address family. Each number is a decimal string.
    */
   readonly ipv6?: AddressUsage;
   /**
@@ -2688,7 +2688,7 @@ export interface LoadBalancerIPPoolStatus {
  */
 export interface ProviderNetworkSpec {
   /**
-   * Set this to true if your routers reach routed Gateways by static routes instead of BGP. These Gateways then become Ready although no BGPPeer announces them.
+   * Set this to true if your routers have static routes to the addresses of this network's Gateways. The field matters only if the Gateways have no NIC of their own, and their nodes route the traffic for them (routed: true in spec.uplinks). If you omit the field, such a Gateway becomes Ready only when a BGPPeer announces its addresses to your routers.
    */
   readonly staticRoutes?: boolean;
   /**
@@ -2714,11 +2714,11 @@ export interface ProviderNetworkUplink {
    */
   readonly interface?: string;
   /**
-   * If true, Gateways need no NIC or VLAN. The node forwards their packets with its own routing table, and a BGPPeer announces their addresses to your routers.
+   * If true, the Gateways on this network need no NIC or VLAN of their own. Instead, the node that runs a Gateway uses its own routing table to forward the Gateway's packets. A BGPPeer announces the Gateway's addresses to your routers.
    */
   readonly routed?: boolean;
   /**
-   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
    */
   readonly shared?: boolean;
 }
@@ -2736,7 +2736,7 @@ export interface ProviderNetworkStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * How many nodes are connected.
+   * How many nodes are connected to the physical network.
    */
   readonly nodes?: ProviderNetworkNodes;
   /**
@@ -2746,7 +2746,7 @@ export interface ProviderNetworkStatus {
 }
 
 /**
- * How many nodes are connected.
+ * How many nodes are connected to the physical network.
  */
 export interface ProviderNetworkNodes {
   /**
@@ -2786,19 +2786,19 @@ export interface BGPPeerSpec {
    */
   readonly localASN: number;
   /**
-   * The routers with which each of the nodes has a session.
+   * The routers with which each selected node opens a BGP session.
    */
   readonly routers: readonly BGPRouter[];
   /**
-   * The key, in the Secret bgp-passwords in subnetes-system, that holds the sessions' TCP MD5 password. By default, the sessions have no password.
+   * The name of a key in the Secret bgp-passwords, in the namespace subnetes-system. The key's value is the TCP MD5 password of the BGP sessions. By default, the sessions have no password.
    */
   readonly passwordKey?: string;
   /**
-   * Whether BFD watches the sessions, with the timers in spec.bfd of the NetworkConfig. Default: "Disabled".
+   * Whether the nodes use BFD to detect that a router has failed. The BFD timers come from spec.bfd of the NetworkConfig. Default: "Disabled".
    */
   readonly bfd: 'Enabled' | 'Disabled';
   /**
-   * The time without a message after which a session ends, in seconds. Default: 30.
+   * The BGP hold time. A node closes a session if it receives no message from the router for this many seconds. Default: 30.
    */
   readonly holdSeconds: number;
   /**
@@ -2810,7 +2810,7 @@ export interface BGPPeerSpec {
    */
   readonly maxLearnt?: number;
   /**
-   * The nodes accept routes to exactly these networks, in addition to the routes that the field learn accepts. For example, 0.0.0.0/0 here accepts only the default route.
+   * The nodes accept a BGP route if its prefix equals one of these networks exactly. For example, 0.0.0.0/0 here accepts only the default route. The nodes also accept the routes that spec.learn permits.
    */
   readonly learnExactly?: readonly string[];
   /**
@@ -2832,7 +2832,7 @@ export interface BGPRouter {
    */
   readonly interface?: string;
   /**
-   * Makes each node open a session with its own default gateway of this address family.
+   * Makes each node open a BGP session with its own default gateway. The value chooses between the node's IPv4 and IPv6 default gateway.
    */
   readonly defaultGateway?: 'IPv4' | 'IPv6';
   /**
@@ -2858,11 +2858,11 @@ export interface BGPAnnouncement {
    */
   readonly subnet?: string;
   /**
-   * Announces the addresses in this range that another controller, such as MetalLB, has assigned to Services of type LoadBalancer.
+   * An address range from which another controller, such as MetalLB, assigns addresses to LoadBalancer Services. The nodes announce the assigned addresses.
    */
   readonly cidr?: string;
   /**
-   * Each node also announces the addresses of its own pods in the Subnet.
+   * If true, a node announces not only the Subnet's ranges, but also a host route for each of the Subnet's pods that runs on this node.
    */
   readonly hostRoutes?: boolean;
   /**
@@ -2892,13 +2892,13 @@ export interface BGPPeerStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Text versions of some of the object's lists, for the columns of kubectl get. Programs should read the original list fields instead.
+   * Copies of some of the object's list fields, formatted as text so that kubectl get can show them in columns. Programs should read the original list fields instead.
    */
   readonly printed?: {
     readonly [k: string]: string;
   };
   /**
-   * How many nodes are selected.
+   * The number of nodes that this BGPPeer selects.
    */
   readonly nodes?: number;
   /**
@@ -2910,7 +2910,7 @@ export interface BGPPeerStatus {
    */
   readonly announced?: number;
   /**
-   * The largest number of routes that one node has accepted.
+   * The number of BGP routes that a node has accepted from the routers. If the number differs between nodes, the field shows the largest.
    */
   readonly learnt?: number;
   /**
@@ -2940,11 +2940,11 @@ export interface BGPPeerFailure {
    */
   readonly router: string;
   /**
-   * Why the session does not work. The field is absent until the node has reported.
+   * Why the session does not work. The field is absent until the node has reported the state of the session.
    */
   readonly reason?: string;
   /**
-   * True if the node's Subnetes agent is down, and the node's BGP speaker therefore lowers the preference of its routes so that routers choose other nodes.
+   * True if the node's Subnetes agent is down. The node's BGP speaker then lowers the preference of its routes, so that routers choose other nodes.
    */
   readonly lastResort?: boolean;
 }
@@ -2966,7 +2966,7 @@ export interface BGPAnnouncementStatus {
    */
   readonly ranges: readonly string[];
   /**
-   * Which nodes announce these ranges. With Nodes, all nodes that the BGPPeer selects do. With Gateways, only the active node of a routed Gateway does.
+   * Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
    */
   readonly from: 'Nodes' | 'Gateways';
   /**
@@ -2974,7 +2974,7 @@ export interface BGPAnnouncementStatus {
    */
   readonly vni?: number;
   /**
-   * The routed Gateways through which the pods of the announced Subnet reach the outside.
+   * The Gateways that carry the outgoing traffic of the announced Subnet. A Gateway is listed only if it has no NIC of its own, and its node routes the traffic for it (routed: true in the ProviderNetwork).
    */
   readonly gateways?: readonly string[];
   /**
@@ -2988,11 +2988,11 @@ export interface BGPAnnouncementStatus {
  */
 export interface FlowExportSpec {
   /**
-   * The protocol that the collectors understand: IPFIX and NetFlow (version 5, IPv4 only) send flows, sFlow sends the first bytes of packets.
+   * The protocol that the collectors understand. IPFIX and NetFlow send flow records, and sFlow sends the first bytes of packets. NetFlow means version 5, which covers only IPv4.
    */
   readonly protocol: 'IPFIX' | 'sFlow' | 'NetFlow';
   /**
-   * The collectors. Each collector receives all records, over UDP from the nodes' own addresses.
+   * The servers that collect the flow records. Each node sends all its records to every collector over UDP, with the node's own address as the source.
    */
   readonly collectors: readonly FlowExportCollector[];
   /**
@@ -3000,19 +3000,19 @@ export interface FlowExportSpec {
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the nodes export. Traffic, the default, exports the forwarded flows. PolicyDecisions exports the connections that policies allow and the packets that they drop, with a number that the command subnetes decisions translates into the policy's name.
+   * What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
-   * Exports only the traffic of pods in these Vpcs. Unless content is PolicyDecisions, this filter costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
+   * Exports only the traffic of pods in these Vpcs. If you export forwarded flows (spec.content: Traffic), filtering by Vpc costs CPU time, because the nodes copy every packet of these pods before sampling. If omitted, the nodes export all traffic that they forward.
    */
   readonly vpcs?: readonly string[];
   /**
-   * The sampling rate: one of this many packets is sampled. The default is 400 if content is Traffic, and 1 if content is PolicyDecisions. A rate of 1 is expensive if content is Traffic.
+   * The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1.
    */
   readonly sampling?: number;
   /**
-   * How often a flow that continues is reported again, in seconds. The default is 60.
+   * The interval at which a node reports a long-running flow again, in seconds. The default is 60.
    */
   readonly activeTimeoutSeconds?: number;
 }
@@ -3074,7 +3074,7 @@ export interface NodeNetworkSpec {
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled';
   /**
-   * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
+   * Makes this node forward packets with DPDK. This works only if the node runs the Open vSwitch that Subnetes installs. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
    */
   readonly dpdk?: NodeNetworkDPDK;
 }
@@ -3088,7 +3088,7 @@ export interface NodeNetworkTunnel {
    */
   readonly address?: string;
   /**
-   * The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address of its tunnels.
+   * The node's address as other clusters see it, for example behind one-to-one NAT. The default is the address that the node uses for tunnels within its own cluster.
    */
   readonly externalAddress?: string;
   /**
@@ -3110,7 +3110,7 @@ export interface NodeNetworkUplink {
    */
   readonly interface: string;
   /**
-   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes the NIC over for the physical network.
+   * If true, the node keeps using this NIC and its addresses, and Gateways share the NIC with the node. Otherwise, Subnetes takes over the NIC, and the node cannot use it for its own traffic.
    */
   readonly shared?: boolean;
 }
@@ -3126,7 +3126,7 @@ export interface NodeNetworkBGPSettings {
 }
 
 /**
- * Makes this node forward packets with DPDK, if Subnetes installed its Open vSwitch. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
+ * Makes this node forward packets with DPDK. This works only if the node runs the Open vSwitch that Subnetes installs. Adding or removing the field interrupts the traffic of the node's pods, so drain the node first.
  */
 export interface NodeNetworkDPDK {
   /**
@@ -3134,7 +3134,7 @@ export interface NodeNetworkDPDK {
    */
   readonly cores: readonly number[];
   /**
-   * The memory for packet buffers, in GiB, on each NUMA node that has a CPU from dpdk.cores. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
+   * The memory for DPDK's packet buffers, in GiB per NUMA node. Only NUMA nodes that contain a CPU from dpdk.cores get this memory. By default, the Helm value dpdk.memoryGiB is divided equally among these NUMA nodes.
    */
   readonly memoryGiB?: number;
   /**
@@ -3142,13 +3142,13 @@ export interface NodeNetworkDPDK {
    */
   readonly maxSleepMicroseconds?: number;
   /**
-   * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
+   * A NIC that DPDK drives, and that carries only the tunnel traffic between nodes. If you omit the field, the kernel sends the tunnel traffic through the NIC that has the node's address.
    */
   readonly nic?: NodeNetworkDPDKNIC;
 }
 
 /**
- * A NIC that DPDK drives, and that carries only the tunnels. If omitted, the tunnels go through the kernel and the NIC that has the node's address.
+ * A NIC that DPDK drives, and that carries only the tunnel traffic between nodes. If you omit the field, the kernel sends the tunnel traffic through the NIC that has the node's address.
  */
 export interface NodeNetworkDPDKNIC {
   /**
@@ -3156,7 +3156,7 @@ export interface NodeNetworkDPDKNIC {
    */
   readonly pciAddress?: string;
   /**
-   * An interface without addresses that DPDK reads through the kernel, for nodes that have no NIC for DPDK.
+   * A Linux interface for DPDK to use if the node has no NIC that DPDK can drive directly. DPDK then reads the packets through the kernel. The interface must have no IP addresses.
    */
   readonly interface?: string;
   /**
@@ -3168,7 +3168,7 @@ export interface NodeNetworkDPDKNIC {
    */
   readonly mtu?: number;
   /**
-   * The number of receive queues, which the cores share among them. The default is 1.
+   * The number of the NIC's receive queues. The queues are divided among the CPUs in dpdk.cores. The default is 1.
    */
   readonly queues?: number;
 }
@@ -3202,7 +3202,7 @@ export interface NodeNetworkStatus {
    */
   readonly hybridOverlay?: NodeNetworkHybridOverlay;
   /**
-   * True on a newly installed node that is waiting for the NetworkConfig, and has never had tunnels. Such a node has no unencrypted traffic to preserve, so a new cluster can enforce encryption from the start.
+   * True if the node is newly installed and has not set up its tunnels to other nodes yet, because it is waiting for the NetworkConfig. Such a node has no tunnel traffic that could be interrupted. In a new cluster, the controller can therefore require encryption from the start.
    */
   readonly awaitsTunnels?: boolean;
   /**
@@ -3218,19 +3218,19 @@ export interface NodeNetworkStatus {
    */
   readonly hardwareOffload?: 'Enabled' | 'Disabled' | 'RestartNeeded';
   /**
-   * How Open vSwitch uses DPDK; absent while it does not.
+   * The DPDK settings that are in effect on the node. The field is absent if Open vSwitch does not use DPDK.
    */
   readonly dpdk?: NodeNetworkDPDKStatus;
   /**
-   * An internal number that the controller assigns to the node once. Subnetes derives from it the source addresses with which the node connects to Services in private Vpcs, such as those in a Vpc's servicesForNodes.
+   * An internal number that the controller assigns to the node once. Subnetes derives source addresses for the node from this number. A Vpc that is not connected to the nodes can still open individual Services to them, for example with spec.servicesForNodes. The node connects to those Services from the derived addresses.
    */
   readonly serviceLink?: number;
   /**
-   * True if a chained CNI plugin on the node limits pods by their bandwidth annotations; absent otherwise.
+   * True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
    */
   readonly bandwidthPlugin?: boolean;
   /**
-   * Whether the kubelet's probes can reach pods in private Vpcs (Vpcs without nodeAttachment). Any value other than Supported names what the node lacks. The field is absent while no such pod on the node has probes.
+   * A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
    */
   readonly privateProbes?: 'Supported' | 'KubeletNotFound' | 'CgroupV1' | 'SocketMatchMissing';
   /**
@@ -3254,19 +3254,19 @@ export interface NodeNetworkStatus {
    */
   readonly foreignAddresses?: readonly NodeNetworkForeignAddress[];
   /**
-   * The addresses on which NodeLocal DNSCache listens on this node. Policies with domain names report a cache that does not listen on the ClusterIP of cluster DNS.
+   * The addresses on which NodeLocal DNSCache listens on this node. If the ClusterIP of cluster DNS is not among them, Subnetes cannot see the cache's DNS responses. Subnetes then cannot learn the addresses of the domain names that policies allow, and these policies report the reason NamesUnknown.
    */
   readonly dnsCacheAddresses?: readonly string[];
   /**
-   * The networks and addresses that the node itself uses. The Subnets of Vpcs with nodeAttachment must not overlap them. Agents of older releases do not report this field.
+   * The networks and addresses that the node itself uses. If a Vpc is connected to the nodes (nodeAttachment), the Vpc's Subnets must not overlap any entry of this list. Agents of older releases do not report this field.
    */
   readonly hostNetworks?: readonly NodeNetworkHostNetwork[];
   /**
-   * The faults that keep this node from forwarding traffic. While the node has such a fault, Subnetes moves its Gateways, tunnels to other clusters and BGP announcements to healthier nodes.
+   * The faults that keep this node from forwarding traffic. While the node has such a fault, healthier nodes take over its work: running Gateways, announcing BGP routes and carrying traffic to other clusters.
    */
   readonly trafficFaults?: readonly ('SwitchDown' | 'TunnelsBroken' | 'NoIPv4Session' | 'NoIPv6Session')[];
   /**
-   * The node's BGP sessions, while a BGPPeer selects it.
+   * The state of the node's BGP sessions. The field is present only while a BGPPeer selects the node.
    */
   readonly bgp?: NodeNetworkBGP;
   /**
@@ -3278,7 +3278,7 @@ export interface NodeNetworkStatus {
    */
   readonly mirrors?: readonly NodeNetworkMirror[];
   /**
-   * The node's network interfaces in Vpcs. The node has one in each Vpc with nodeAttachment.
+   * The interfaces through which the node reaches pods. The node has one such interface for each Vpc that sets spec.nodeAttachment.
    */
   readonly attachments?: readonly NodeNetworkAttachment[];
 }
@@ -3306,7 +3306,7 @@ export interface NodeNetworkTunnelStatus {
  */
 export interface NodeNetworkEncryption {
   /**
-   * The phase of encryption that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
+   * Encryption is switched on and off in phases, and this field shows the phase that the node has reached. The NetworkConfig's status.encryption.phase explains the phases.
    */
   readonly phase?: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
   /**
@@ -3318,7 +3318,7 @@ export interface NodeNetworkEncryption {
    */
   readonly keys?: readonly NodeNetworkKey[];
   /**
-   * A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts to all these nodes. The field is present only while encryption starts, and during a key rotation.
+   * A hash of the newest public keys of all Ready nodes. The node reports it to confirm that it encrypts its traffic to every Ready node. The field is present only while encryption is being switched on or the keys are being rotated.
    */
   readonly confirmed?: string;
   /**
@@ -3330,7 +3330,7 @@ export interface NodeNetworkEncryption {
    */
   readonly unreachedCount?: number;
   /**
-   * During a key rotation, a Ready node with whose new key this node has failed to complete a WireGuard handshake for 20 seconds.
+   * Names another Ready node that is holding up a key rotation. This node has tried for 20 seconds to complete a WireGuard handshake with that node's new key, without success.
    */
   readonly stalled?: string;
   /**
@@ -3398,7 +3398,7 @@ export interface NodeNetworkVersions {
 }
 
 /**
- * How Open vSwitch uses DPDK; absent while it does not.
+ * The DPDK settings that are in effect on the node. The field is absent if Open vSwitch does not use DPDK.
  */
 export interface NodeNetworkDPDKStatus {
   /**
@@ -3476,7 +3476,7 @@ export interface NodeNetworkPeering {
    */
   readonly clear?: boolean;
   /**
-   * True once the node's connectivity to the other cluster has been stable for five seconds, whether it is up or down.
+   * True once the node's connection to the other cluster has stayed up, or stayed down, for five seconds.
    */
   readonly settled?: boolean;
 }
@@ -3494,7 +3494,7 @@ export interface NodeNetworkForeignAddress {
    */
   readonly address: string;
   /**
-   * The MAC address of the host.
+   * The MAC address of the other host that uses the IP address.
    */
   readonly mac: string;
   /**
@@ -3508,11 +3508,11 @@ export interface NodeNetworkForeignAddress {
  */
 export interface NodeNetworkHostNetwork {
   /**
-   * The network; for a single address its prefix length is 32 or 128.
+   * A network that the node uses, in CIDR notation. A single address appears as a /32 or /128.
    */
   readonly cidr: string;
   /**
-   * How the node uses this network or address. Connected is the network of one of the node's interfaces, and Routed is a network that the node reaches through a router. NextHop, APIServer and Database are the addresses of a router, the API server and an OVN database.
+   * How the node uses this network or address. The value Connected means that the node has an interface in the network, and Routed that the node reaches the network through a router. The values NextHop, APIServer and Database mark the addresses of a router, the API server and an OVN database.
    */
   readonly use: 'Connected' | 'Routed' | 'NextHop' | 'APIServer' | 'Database';
   /**
@@ -3522,7 +3522,7 @@ export interface NodeNetworkHostNetwork {
 }
 
 /**
- * The node's BGP sessions, while a BGPPeer selects it.
+ * The state of the node's BGP sessions. The field is present only while a BGPPeer selects the node.
  */
 export interface NodeNetworkBGP {
   /**
@@ -3560,7 +3560,7 @@ export interface NodeNetworkBGPSession {
    */
   readonly since?: string;
   /**
-   * Whether the router answers BFD; absent without BFD.
+   * Whether the router answers BFD packets. The field is absent if the session does not use BFD.
    */
   readonly bfd?: 'Up' | 'Down';
   /**
@@ -3568,11 +3568,11 @@ export interface NodeNetworkBGPSession {
    */
   readonly announced?: number;
   /**
-   * Whether the node's BGP speaker would lower the preference of its routes if the Subnetes agent stopped, so that the router chooses other nodes.
+   * True if the node's BGP speaker will lower the preference of its routes when the Subnetes agent on the node stops. The router then sends the traffic to other nodes.
    */
   readonly yields?: boolean;
   /**
-   * How many of the router's routes were accepted.
+   * The number of routes that the node has accepted from the router.
    */
   readonly learnt?: number;
   /**
@@ -3624,7 +3624,7 @@ export interface NodeNetworkMirror {
    */
   readonly state: 'Ready' | 'Pending' | 'Failed' | 'Exhausted';
   /**
-   * Why the node copies nothing.
+   * Why the node copies no packets for the MirrorSession.
    */
   readonly message?: string;
 }
@@ -3660,7 +3660,7 @@ export interface NodeNetworkAttachment {
  */
 export interface NodeNamesSpec {
   /**
-   * The learned IP addresses for each domain name or wildcard that a policy lists. The field is absent while the node's agent does not forward DNS queries.
+   * The IP addresses that the node's agent has seen in DNS responses, grouped by the domain names and wildcards that policies list. The agent sees the responses because it forwards the pods' DNS queries. While it does not forward queries, the field is absent.
    */
   readonly names?: {
     /**
@@ -3669,7 +3669,7 @@ export interface NodeNamesSpec {
     readonly [k: string]: readonly string[];
   };
   /**
-   * The expired IP addresses of each domain name. Open connections to these addresses continue, but new connections are denied.
+   * If a policy allows a domain name, the addresses in DNS responses for that name are allowed for a limited time. This field lists the addresses whose time has run out, grouped by domain name. Open connections to these addresses continue, but new connections are denied.
    */
   readonly expired?: {
     /**
@@ -3692,7 +3692,7 @@ export interface NodeNamesStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * The revision of OVN's northbound database (NB_Global.nb_cfg) in which the learned addresses are allowed. The agent delays a DNS response until its node has applied this revision.
+   * When a pod resolves a domain name that a policy allows, the controller adds the returned addresses to OVN's northbound database. This field is the database revision (NB_Global.nb_cfg) that contains these addresses. The node's agent holds back a DNS response until the node has applied this revision, so that the pod's first connection is not dropped.
    */
   readonly revision?: number;
 }
@@ -3748,7 +3748,7 @@ export interface NodeFlowsSpec {
    */
   readonly intervalMilliseconds: number;
   /**
-   * Identifies the most recently started subnetes flows command, by the uid of its Inspection object. Whenever this value changes, the agent reports the connections that its pods already have open.
+   * Each run of the command subnetes flows creates an Inspection object, and this field has the uid of the newest one. When the uid changes, the node's agent reports the connections that are already open, so that the new run sees them too.
    */
   readonly newestReader?: string;
 }
@@ -3766,7 +3766,7 @@ export interface NodeFlowsStatus {
    */
   readonly observedGeneration?: number;
   /**
-   * Whether the agent is receiving the first packets of new connections from Open vSwitch.
+   * Whether Open vSwitch is passing the first packet of each new connection to the node's agent, which logs the connection.
    */
   readonly listening?: boolean;
   /**
@@ -3774,7 +3774,7 @@ export interface NodeFlowsStatus {
    */
   readonly interruptions?: number;
   /**
-   * The number of logged packets so far, each of which begins a connection. It includes the packets that rate limits kept out of the reports.
+   * The number of new connections that the node has seen so far, counted by their first packets. It includes connections that the node did not report because of rate limits.
    */
   readonly total?: number;
   /**
@@ -3812,47 +3812,47 @@ export interface NetworkConfigSpec {
    */
   readonly podCidrs: readonly string[];
   /**
-   * The default ranges of the join network, from which each node gets its address in a Vpc with nodeAttachment. A Vpc can override them in nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6. Default: ["100.64.0.0/16","fd00:100:64::/112"].
+   * If a Vpc sets nodeAttachment, each node gets an address in that Vpc so that it can reach the pods. These addresses come from the ranges in this field, unless the Vpc sets its own nodeAttachment.cidrs. List at most one range for IPv4 and one for IPv6. Default: ["100.64.0.0/16","fd00:100:64::/112"].
    */
   readonly joinCidrs: readonly string[];
   /**
-   * Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs with nodeAttachment. The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+   * Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs that are connected to the nodes (nodeAttachment). The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
    */
   readonly nodeLocalCidrs?: readonly string[];
   /**
-   * The ranges of all ServiceCIDRs of the cluster. The Subnets of Vpcs with nodeAttachment must not overlap these ranges.
+   * The ranges of all ServiceCIDRs of the cluster. If a Vpc is connected to the nodes (nodeAttachment), its Subnets must not overlap these ranges.
    */
   readonly serviceCidrs?: readonly string[];
   /**
-   * How many seconds Subnetes waits before it gives a released address to another pod. It does not wait if no other address is free. Default: 30.
+   * How many seconds Subnetes waits before it gives a released address to another pod. If no other address is free, Subnetes reuses the released address at once. Default: 30.
    */
   readonly quarantineSeconds: number;
   /**
-   * With Strict, network policies also apply to clients that a node forwards from NodePorts and hostPorts, and a rule that matches one address of a node matches all its addresses. If omitted, the value in status.policyEnforcement applies, or Legacy if the status has none.
+   * How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * Decides whether a policy's ipBlock matches the nodes if it is wider than the join network, the internal range that links the nodes to a Vpc. With Exact, such a block matches a node only if it also contains an address from the Node's status. With Legacy, it matches every node. The field matters only if policyEnforcement is Strict. If omitted, the value in status.policyRanges applies, or Legacy if the status has none.
+   * Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * What happens to a pod that got the wrong network because it started up to two minutes before its Subnet, VpcClaim, fixed address or NetworkAttachment was created. With Evict, the controller evicts the pod if a workload will replace it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+   * A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services, by which the agents filter EndpointSlices. If omitted, the feature is on in clusters with 100 or more nodes.
+   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
-   * Whether a node omits most OpenFlow rules of the Subnets in which it has no pod. This saves memory and CPU time, and does not change which packets are delivered. Only the bundled OVN 26.03 supports it. If omitted, the feature is on.
+   * With Enabled, a node that runs no pod of a Subnet skips most of the OpenFlow rules for that Subnet. This saves memory and CPU time, and does not change which packets are delivered. The feature works only with the build of OVN 26.03 that comes with Subnetes. If omitted, the feature is on.
    */
   readonly routedShortcut?: 'Enabled' | 'Disabled';
   /**
-   * The maximum number of tracked connections for each pod interface, on the kernel's datapath. 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
+   * The maximum number of conntrack entries for each pod interface. The limit works only on nodes where Open vSwitch uses the kernel datapath. The value 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
    */
   readonly connectionsPerPod?: number;
   /**
-   * The Services, such as cluster DNS, that pods may use although the Services are outside the pods' Vpc. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+   * The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -3868,7 +3868,7 @@ export interface NetworkConfigSpec {
    */
   readonly bfd: NetworkConfigBfd;
   /**
-   * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes. Default: {"nodeInterfaces":"Denied"}.
+   * Settings for traffic mirroring. They decide whether MirrorSessions may send copied packets to node interfaces and remote collectors. They can also mirror the traffic of all pods on selected nodes. Default: {"nodeInterfaces":"Denied"}.
    */
   readonly mirroring: NetworkConfigMirroring;
   /**
@@ -3882,7 +3882,7 @@ export interface NetworkConfigSpec {
  */
 export interface HybridOverlay {
   /**
-   * The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If omitted, only the devices in hybridOverlay.endpoints are connected.
+   * The network plugin on the nodes that do not run Subnetes. The controller exchanges VXLAN settings with that plugin through Node annotations. If you omit the field, Subnetes connects none of these nodes, and connects only the VXLAN devices that you list in hybridOverlay.endpoints.
    */
   readonly agent?: 'Flannel' | 'OVNKubernetes';
   /**
@@ -3890,7 +3890,7 @@ export interface HybridOverlay {
    */
   readonly subnet: string;
   /**
-   * The VXLAN network identifier. The default is 4096, or 4097 with the agent OVNKubernetes.
+   * The VXLAN network identifier. The default is 4096, or 4097 if hybridOverlay.agent is OVNKubernetes.
    */
   readonly vni?: number;
   /**
@@ -3898,11 +3898,11 @@ export interface HybridOverlay {
    */
   readonly port: number;
   /**
-   * VXLAN endpoints without a Node, such as hardware VTEPs.
+   * VXLAN endpoints that are not Kubernetes nodes, such as hardware VTEPs.
    */
   readonly endpoints?: readonly HybridOverlayEndpoint[];
   /**
-   * The hybrid overlay is never encrypted. To use it although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
+   * VXLAN traffic to nodes and devices that do not run Subnetes is never encrypted. To permit this traffic although spec.encryption is Enabled, set this field to Allowed. The default is Denied.
    */
   readonly clearTraffic?: 'Allowed' | 'Denied';
 }
@@ -3916,11 +3916,11 @@ export interface HybridOverlayEndpoint {
    */
   readonly name: string;
   /**
-   * The IPv4 address to which nodes send VXLAN, and from which they accept it.
+   * The IPv4 address of the VXLAN endpoint. The nodes send VXLAN packets to this address, and accept VXLAN packets from it.
    */
   readonly address: string;
   /**
-   * The MAC address to which nodes address the inner Ethernet frames that they send to this endpoint.
+   * The MAC address of the VXLAN endpoint. The nodes use it as the destination of the inner Ethernet frames.
    */
   readonly mac: string;
   /**
@@ -3938,11 +3938,11 @@ export interface NetworkConfigDns {
    */
   readonly service: ServiceName;
   /**
-   * The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes builds the search domains that virtual machines get by DHCP from it. The default is cluster.local.
+   * The cluster's DNS domain, as in the kubelets' clusterDomain. Subnetes derives DNS search domains from this domain, and sends them to virtual machines by DHCP. The default is cluster.local.
    */
   readonly clusterDomain?: string;
   /**
-   * For policies that allow domain names: how many seconds an address stays allowed after the last DNS response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
+   * If a policy allows a domain name, Subnetes allows the addresses in the DNS responses for that name. An address stays allowed for this many seconds after the last response that contained it. If the response's TTL is longer, the TTL applies. Default: 3600.
    */
   readonly retentionSeconds: number;
 }
@@ -3966,7 +3966,7 @@ export interface NetworkConfigBfd {
 }
 
 /**
- * Settings for traffic mirroring. They permit MirrorSessions to send copies out of their own namespace, and can mirror all pods of selected nodes.
+ * Settings for traffic mirroring. They decide whether MirrorSessions may send copied packets to node interfaces and remote collectors. They can also mirror the traffic of all pods on selected nodes.
  */
 export interface NetworkConfigMirroring {
   /**
@@ -3978,11 +3978,11 @@ export interface NetworkConfigMirroring {
    */
   readonly collectors?: readonly string[];
   /**
-   * The namespaces whose MirrorSessions may use node interfaces and collectors. The default is all namespaces.
+   * The namespaces whose MirrorSessions may send copied packets to node interfaces and remote collectors. The default is all namespaces.
    */
   readonly namespaceSelector?: LabelSelector;
   /**
-   * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+   * Makes each selected node copy the packets of all its pods to a local interface, without a time limit. This mirror is off by default.
    */
   readonly nodeMirror?: NetworkConfigNodeMirror;
   /**
@@ -3992,15 +3992,15 @@ export interface NetworkConfigMirroring {
 }
 
 /**
- * Copies the packets of all pods on the selected nodes to an interface of each node, without a time limit; absent means no such mirror.
+ * Makes each selected node copy the packets of all its pods to a local interface, without a time limit. This mirror is off by default.
  */
 export interface NetworkConfigNodeMirror {
   /**
-   * Selects the nodes; an empty selector selects all.
+   * Selects the nodes that mirror the traffic of all their pods. An empty selector selects all nodes.
    */
   readonly nodeSelector: LabelSelector;
   /**
-   * The name of the interface that shows the copies. No MirrorSession can use this name. Default: "mirror0".
+   * The name of the interface on each node where you can capture the mirrored packets. No MirrorSession can use this name. Default: "mirror0".
    */
   readonly interface: string;
   /**
@@ -4022,7 +4022,7 @@ export interface NetworkConfigDatabase {
    */
   readonly southbound?: readonly string[];
   /**
-   * The Secret in subnetes-system with ca.crt, tls.crt and tls.key for ssl endpoints.
+   * The name of the Secret that holds the certificates for TLS connections to the OVN databases. It must be in subnetes-system, and have the keys ca.crt, tls.crt and tls.key.
    */
   readonly tlsSecret?: string;
 }
@@ -4048,7 +4048,7 @@ export interface NetworkConfigStatus {
    */
   readonly encryption?: NetworkConfigEncryption;
   /**
-   * The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
+   * The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while these connections (spec.hybridOverlay) are switched off.
    */
   readonly hybridOverlay?: HybridOverlayStatus;
   /**
@@ -4064,11 +4064,11 @@ export interface NetworkConfigStatus {
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * The ranges of the LoadBalancerIPPools whose traffic arrives at the nodes, at most 1024. A node drops a packet to these ranges unless it is for a Service.
+   * The address ranges of LoadBalancerIPPools, for those pools whose traffic is routed to the nodes instead of a Gateway. If a packet to these ranges matches no Service, the node drops it. The list has at most 1024 ranges.
    */
   readonly loadBalancerCidrs?: readonly string[];
   /**
-   * When the cluster was upgraded to a release that can evict pods which started in the wrong network. Subnets and other objects that were created before this time never cause such an eviction, and stay Ready.
+   * Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time never cause an eviction, and stay Ready even if they have such pods.
    */
   readonly misplacedPodsSince?: string;
   /**
@@ -4082,11 +4082,11 @@ export interface NetworkConfigStatus {
  */
 export interface NetworkConfigEncryption {
   /**
-   * In the phase Starting, nodes encrypt traffic to the nodes that are ready for it. In Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
+   * How far the cluster has got in switching encryption on or off. In the phase Starting, a node encrypts only its traffic to nodes that can already decrypt it. In the phase Enforced, nodes drop unencrypted tunnel packets. When you switch encryption off, nodes first accept unencrypted packets again (Opening), and then stop encrypting (Stopping).
    */
   readonly phase: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
   /**
-   * A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when to continue.
+   * A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
    */
   readonly revision: number;
   /**
@@ -4106,7 +4106,7 @@ export interface NetworkConfigEncryption {
    */
   readonly mtu?: number;
   /**
-   * Previous values of encryption.mtu. The agents use them to recognize the routes on which they had set an MTU, and to update these routes.
+   * Previous values of status.encryption.mtu. The agents set that MTU on routes. After the MTU changes, they use this list to find and update the routes that still have an old value.
    */
   readonly earlierMtus?: readonly number[];
   /**
@@ -4124,7 +4124,7 @@ export interface NetworkConfigEncryption {
  */
 export interface NetworkConfigFailingPair {
   /**
-   * The names of the two nodes.
+   * The names of the two nodes between which encryption fails.
    */
   readonly nodes: readonly string[];
   /**
@@ -4134,11 +4134,11 @@ export interface NetworkConfigFailingPair {
 }
 
 /**
- * The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while the hybrid overlay is off.
+ * The current state of the VXLAN connections to nodes that do not run Subnetes. The agents configure their nodes from this field. It is absent while these connections (spec.hybridOverlay) are switched off.
  */
 export interface HybridOverlayStatus {
   /**
-   * The Subnet that contains the podCIDRs of all nodes, with or without Subnetes.
+   * The Subnet that contains the podCIDRs of all nodes, including the nodes that do not run Subnetes.
    */
   readonly subnet: string;
   /**
@@ -4154,7 +4154,7 @@ export interface HybridOverlayStatus {
    */
   readonly connected?: string;
   /**
-   * The connected nodes that do not run Subnetes, and the other connected VXLAN endpoints.
+   * The hosts that are currently connected to the pod network by plain VXLAN. A host is either a node that does not run Subnetes, or a device from spec.hybridOverlay.endpoints.
    */
   readonly peers: readonly HybridOverlayPeer[];
   /**
@@ -4172,7 +4172,7 @@ export interface HybridOverlayStatus {
  */
 export interface HybridOverlayPeer {
   /**
-   * The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
+   * The name of the Node. A device from spec.hybridOverlay.endpoints appears as endpoint/NAME.
    */
   readonly name: string;
   /**
@@ -4194,7 +4194,7 @@ export interface HybridOverlayPeer {
  */
 export interface HybridOverlayOmission {
   /**
-   * The name of the Node, or endpoint/NAME for an entry of spec.hybridOverlay.endpoints.
+   * The name of the Node. A device from spec.hybridOverlay.endpoints appears as endpoint/NAME.
    */
   readonly name: string;
   /**
@@ -4212,7 +4212,7 @@ export interface HybridOverlayOmission {
  */
 export interface InspectionSpec {
   /**
-   * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
+   * The packet to trace. It is treated as the first packet of a new connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
    */
   readonly packet?: InspectionPacket;
   /**
@@ -4220,13 +4220,13 @@ export interface InspectionSpec {
    */
   readonly flows?: InspectionFlows;
   /**
-   * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
+   * Names a Kubernetes object, for which the controller returns the corresponding rows of OVN's northbound database. The object must be in the same namespace as this Inspection, unless the Inspection is in subnetes-system.
    */
   readonly object?: InspectionObject;
 }
 
 /**
- * The packet to trace, which stands for the first packet of a connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
+ * The packet to trace. It is treated as the first packet of a new connection. Its sender or receiver must be a pod in the Inspection's namespace. An Inspection in subnetes-system can trace any pod.
  */
 export interface InspectionPacket {
   /**
@@ -4294,7 +4294,7 @@ export interface InspectionFlows {
 }
 
 /**
- * The object whose rows in OVN's northbound database to show. It must be in the Inspection's namespace, unless the Inspection is in subnetes-system.
+ * Names a Kubernetes object, for which the controller returns the corresponding rows of OVN's northbound database. The object must be in the same namespace as this Inspection, unless the Inspection is in subnetes-system.
  */
 export interface InspectionObject {
   /**
@@ -4328,11 +4328,11 @@ export interface InspectionStatus {
    */
   readonly answer?: string;
   /**
-   * What happens to the traced packet. Left means that the packet leaves the cluster's network.
+   * What happens to the traced packet. The value Left means that the packet leaves the cluster's network.
    */
   readonly verdict?: 'Delivered' | 'Left' | 'Dropped' | 'Rejected';
   /**
-   * The objects, such as policies, that allowed or dropped the traced packet, at most 16. An object appears without its name if users of the Inspection's namespace may not see it.
+   * The objects, such as policies, that allowed or dropped the traced packet, at most 16. If users in this Inspection's namespace are not permitted to see an object, its name is omitted.
    */
   readonly decidedBy?: readonly InspectionDecider[];
   /**
@@ -4376,7 +4376,7 @@ export interface InspectionHop {
    */
   readonly at: string;
   /**
-   * The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace may not see the object.
+   * The kind of object that the packet passes at this step: Subnet, Vpc or Gateway. The field is absent if users of the Inspection's namespace are not permitted to see the object.
    */
   readonly kind?: string;
   /**
@@ -4398,7 +4398,7 @@ export interface InspectionFlowsStatus {
    */
   readonly since?: string;
   /**
-   * How many gaps the log of connections may have, because the controller, an agent or Open vSwitch restarted.
+   * How often the logging of connections was interrupted by a restart of the controller, a node's agent or Open vSwitch. Each interruption may have left a gap in the log.
    */
   readonly interruptions?: number;
   /**
@@ -4406,7 +4406,7 @@ export interface InspectionFlowsStatus {
    */
   readonly silent?: readonly string[];
   /**
-   * The number of connections so far, including those that rate limits kept out of the log.
+   * The number of connections that the nodes have observed so far. Logging is rate-limited, and this number also counts the connections that were not logged.
    */
   readonly total?: number;
   /**
@@ -4448,16 +4448,16 @@ export type VpcPeering = Resource<'VpcPeering', VpcPeeringSpec, VpcPeeringStatus
 /** Another cluster that runs Subnetes, whose Vpcs you can connect to your own Vpcs. The object's name must equal spec.clusterName in that cluster's NetworkConfig. */
 export type RemoteCluster = Resource<'RemoteCluster', RemoteClusterSpec, RemoteClusterStatus>;
 
-/** A network in a Vpc: its address ranges, the pods that it serves, and its rules for access and egress. */
+/** A Subnet is a network in a Vpc. It defines address ranges, selects the pods that get addresses from them, and controls these pods' incoming and outgoing traffic. */
 export type Subnet = Resource<'Subnet', SubnetSpec, SubnetStatus>;
 
-/** A template for the networks that teams request with VpcClaims, with their ranges, limits and settings. It applies to the namespaces whose label subnetes.io/vpc-class names this VpcClass. */
+/** A VpcClass defines the address ranges, quotas and settings for the networks that teams request with VpcClaims. To apply a VpcClass to a namespace, set the namespace's label subnetes.io/vpc-class to the name of the VpcClass. */
 export type VpcClass = Resource<'VpcClass', VpcClassSpec, VpcClassStatus>;
 
-/** A team's request for its own network, within the limits of its namespace's VpcClass. An empty VpcClaim gets a Vpc with one Subnet for all pods. */
+/** A VpcClaim is a team's request for its own network. An administrator sets the limits for such requests in a VpcClass. If the spec is empty, the team gets a Vpc with one Subnet for all pods of the namespace. */
 export type VpcClaim = Resource<'VpcClaim', VpcClaimSpec, VpcClaimStatus>;
 
-/** The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to fix or reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod. */
+/** The addresses of one network interface of a pod or virtual machine. The controller creates an IP object for each pod, and you can create one yourself to give a pod a static address or to reserve an address. An IP object can also define a floating IP, an external address at which hosts outside the Vpc reach a pod. */
 export type IP = Resource<'IP', IPSpec, IPStatus>;
 
 /** A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys. */
@@ -4466,19 +4466,19 @@ export type Gateway = Resource<'Gateway', GatewaySpec, GatewayStatus>;
 /** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets. */
 export type Egress = Resource<'Egress', EgressSpec, EgressStatus>;
 
-/** Gives selected pods of its namespace an additional network interface. It can also make a device, such as an SR-IOV virtual function, the pods' eth0. */
+/** A NetworkAttachment gives selected pods in its namespace an additional network interface. It can also back the pods' primary interface (eth0) with a device such as an SR-IOV virtual function. */
 export type NetworkAttachment = Resource<'NetworkAttachment', NetworkAttachmentSpec, NetworkAttachmentStatus>;
 
 /** Limits the bandwidth at which each selected pod sends and receives, and can set a DSCP mark on the packets that the pod sends. */
 export type QoSPolicy = Resource<'QoSPolicy', QoSPolicySpec, QoSPolicyStatus>;
 
-/** A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. If a NetworkPolicy also selects a member, a packet passes if either the policy or the group allows it. */
+/** A named group of pod interfaces with firewall rules. The members accept only the traffic that the rules allow. SecurityGroups in any namespace can name this group in their own rules. A NetworkPolicy can select the same pod as the group. In that case, a packet passes if either the policy or the group allows it. */
 export type SecurityGroup = Resource<'SecurityGroup', SecurityGroupSpec, SecurityGroupStatus>;
 
-/** Copies the traffic of selected pods of its namespace to a pod, a node interface or a collector, for a limited time. */
+/** A MirrorSession copies the traffic of selected pods in its namespace for a limited time. It sends the copies to another pod, to an interface of the node, or to a remote collector. */
 export type MirrorSession = Resource<'MirrorSession', MirrorSessionSpec, MirrorSessionStatus>;
 
-/** A pool of external addresses for Services of type LoadBalancer. The addresses come from an External Subnet, where a Gateway serves them, or from ranges that your routers send to the nodes. */
+/** A pool of external addresses for Services of type LoadBalancer. The addresses can come from a physical network (a Subnet of type External), and a Gateway then receives their traffic. They can also come from ranges that your routers route to the nodes. */
 export type LoadBalancerIPPool = Resource<'LoadBalancerIPPool', LoadBalancerIPPoolSpec, LoadBalancerIPPoolStatus>;
 
 /** A physical (underlay) network, and the NIC that connects each node to it. Subnetes connects that NIC to an Open vSwitch bridge. */
@@ -4493,19 +4493,19 @@ export type FlowExport = Resource<'FlowExport', FlowExportSpec, FlowExportStatus
 /** The network settings of one node, and the status that the node's Subnetes agent reports. A NodeNetwork has the same name as its Node. */
 export type NodeNetwork = Resource<'NodeNetwork', NodeNetworkSpec, NodeNetworkStatus>;
 
-/** An internal object for policies that allow domain names. A node's agent records in it the addresses that the node's pods received in DNS responses for these names. */
+/** An internal object for policies that allow domain names. When a pod resolves such a name, the agent on the pod's node records the returned addresses in this object. */
 export type NodeNames = Resource<'NodeNames', NodeNamesSpec, NodeNamesStatus>;
 
 /** An internal object in which the controller publishes a node's WireGuard public keys. Other nodes use the keys to encrypt traffic to that node. */
 export type NodeKey = Resource<'NodeKey', NodeKeySpec, NodeKeyStatus>;
 
-/** An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, as for the command subnetes flows. */
+/** An internal object in which a node's agent reports new connections to the controller. The controller creates it while connections are being logged, for example while someone runs the command subnetes flows. */
 export type NodeFlows = Resource<'NodeFlows', NodeFlowsSpec, NodeFlowsStatus>;
 
 /** The settings of the installation. A cluster has one NetworkConfig, named default. */
 export type NetworkConfig = Resource<'NetworkConfig', NetworkConfigSpec, NetworkConfigStatus>;
 
-/** An internal object through which the commands subnetes trace, northbound and flows query the controller. It asks for a packet's path, an object's rows in OVN's database, or new connections. The controller deletes an Inspection after ten minutes. An Inspection of subnetes flows is deleted a minute after the command has stopped reading it. */
+/** An internal object that the subnetes command-line tool creates to query the controller. The command subnetes trace uses it to ask for a packet's path. The command subnetes northbound asks for an object's rows in OVN's database, and the command subnetes flows asks for a log of new connections. The controller normally deletes an Inspection after ten minutes. If subnetes flows created the Inspection, the controller deletes it a minute after that command has stopped reading it. */
 export type Inspection = Resource<'Inspection', InspectionSpec, InspectionStatus>;
 
 /** The type of each kind. */
