@@ -15,6 +15,7 @@ import { hostWatch, ovnPrograms } from './host.ts';
 import { migratingConnections } from './migrating-connections.ts';
 import { neighbourTables } from './neighbour-tables.ts';
 import { outsideBytes } from './outside-bytes.ts';
+import { podMtu } from './pod-mtu.ts';
 import { pods } from './pods.ts';
 import { reportDeadline } from './report-deadline.ts';
 import { routeRescue } from './route-rescue.ts';
@@ -57,5 +58,6 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   guestArrivals,
   outsideBytes,
   neighbourTables,
+  podMtu,
   pods,
 ];

@@ -3,20 +3,27 @@
  * a packet to the active node before it leaves the Gateway's router, so only the port on that node gets traffic.
  */
 
+import type { Inputs } from '../../model/facts.ts';
 import { gatewayExternalPortName, gatewayLinkPortName } from '../../model/port-names.ts';
 import { parseAddress } from '../../net/address.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import { asNetwork } from '../../net/text.ts';
+import { sizeCheckTowardsNodes } from '../../northbound/path-mtu.ts';
 import { gatewayRouterOf, map, type Northbound, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import type { GatewayWay } from '../../topology/egress/gateways.ts';
 
 const families = ['ipv4', 'ipv6'] as const;
 
 /** The switch, its ports, and the router's external port and default routes. */
-export function nodeLinkRows(context: Northbound, { name, addresses }: GatewayWay): readonly Row[] {
+export function nodeLinkRows(
+  context: Northbound,
+  world: World<Inputs>,
+  { name, vpc, addresses }: GatewayWay,
+): readonly Row[] {
   const owner = `Gateway/${name}`;
   const router = gatewayRouterOf(context, name);
   const logicalSwitch = uuidOf(context, 'Logical_Switch', owner, 'link');
@@ -25,6 +32,7 @@ export function nodeLinkRows(context: Northbound, { name, addresses }: GatewayWa
     name: gatewayExternalPortName(name),
     mac: macOf(parseAddress(ipv4.router)!),
     networks: new Set([`${ipv4.router}/30`, `${ipv6.router}/126`, ...addresses.map(asNetwork)]),
+    ...sizeCheckTowardsNodes(world, vpc),
     ha_chassis_group: uuidOf(context, 'HA_Chassis_Group', owner),
   };
   const switchPort = {

@@ -12,6 +12,7 @@ import { dhcpRows } from '../../northbound/dhcp.ts';
 import { podSwitchName, routerPortName, switchPortName } from '../../northbound/names.ts';
 import { onNode, switchesOf } from '../../northbound/nodes.ts';
 import { observed, undecidedRows } from '../../northbound/observed.ts';
+import { checkedMtuIn, sizeCheck } from '../../northbound/path-mtu.ts';
 import { physicalPodSwitchOf, physicalPodsOf } from '../../northbound/pod-switch.ts';
 import { aclPlaces, type Place } from '../../northbound/priorities.ts';
 import {
@@ -112,7 +113,7 @@ function mtuForMachines(
   vpc: string,
 ): Columns<'Logical_Router_Port'> {
   const mtu = throughTunnels(world, overlayMtu(world, vpc, network.name));
-  return spec.dhcp.mode === 'Disabled' || network.mtu <= mtu ? {} : { options: map({ gateway_mtu: String(mtu) }) };
+  return spec.dhcp.mode === 'Disabled' || network.mtu <= mtu ? {} : sizeCheck(checkedMtuIn(spec, mtu));
 }
 
 /** The place of the pods' switch among those of the Vpc, on which the ACLs of nodes are. */

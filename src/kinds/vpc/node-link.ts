@@ -12,6 +12,7 @@ import { macOf } from '../../net/mac.ts';
 import { isIPv6Text } from '../../net/text.ts';
 import { repliesToNode } from '../../northbound/egress-matches.ts';
 import { linkRouterPortName, linkSwitchName, linkSwitchPortName } from '../../northbound/names.ts';
+import { sizeCheckTowardsNodes } from '../../northbound/path-mtu.ts';
 import { ipOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
@@ -73,6 +74,7 @@ export function linkRows(context: Northbound, world: World<Inputs>, vpc: string)
       {
         name: linkRouterPortName(vpc),
         mac: macOfEnd('router'),
+        ...sizeCheckTowardsNodes(world, vpc),
         networks: new Set(
           families.map((family) => `${linkEnds[family].router}/${parseCidr(internalRanges.nodeLink[family])!.prefix}`),
         ),

@@ -2,12 +2,14 @@
  * The service link of a Vpc: a switch behind its router, with the Vpc's load balancers and a port for each node. The nodes are trusted: their
  * packet filters send only to the listed Services, and accept only answers.
  */
+
 import type { Inputs } from '../../model/facts.ts';
 import { serviceLinkPortName } from '../../model/port-names.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { asNetwork } from '../../net/text.ts';
 import { chassisOfNode } from '../../node/attachments/node-attachments.ts';
 import { serviceLinkSwitchName } from '../../northbound/names.ts';
+import { sizeCheckTowardsNodes } from '../../northbound/path-mtu.ts';
 import { ipOf, loadBalancerGroupOf, map, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
 import { unservedRows } from '../../northbound/unhandled-service-ips.ts';
 import type { Row } from '../../reconcile/output.ts';
@@ -34,6 +36,7 @@ export function serviceLinkRows(context: Northbound, world: World<Inputs>, vpc: 
   const routerPort = {
     name: `${name}/router`,
     mac: serviceLinkRouter.mac,
+    ...sizeCheckTowardsNodes(world, vpc),
     networks: new Set(serviceLinkCidrs(serviceLinkRouter)),
   };
   const switchPort = {

@@ -69,6 +69,7 @@ export interface CoreObject {
   readonly spec?: PodDns & {
     readonly nodeName?: string;
     readonly hostNetwork?: boolean;
+    readonly runtimeClassName?: string;
     readonly containers?: readonly Container[];
     readonly initContainers?: readonly Container[];
     readonly unschedulable?: boolean;

@@ -49,6 +49,8 @@ export interface PodFacts {
   /** Empty while it is not bound to a node. */
   readonly node: string;
   readonly hostNetwork: boolean;
+  /** Its runtime may have a network stack of its own, as Kata Containers and gVisor do. */
+  readonly hasRuntimeClass?: true;
   /** Succeeded or Failed: it holds nothing any more. */
   readonly terminal: boolean;
   /** Its condition Ready. */
@@ -224,6 +226,7 @@ export function podFacts(pod: CoreObject): PodFacts {
     meta: metaOf(pod.metadata),
     node: pod.spec?.nodeName ?? '',
     hostNetwork: pod.spec?.hostNetwork === true,
+    ...(pod.spec?.runtimeClassName ? { hasRuntimeClass: true } : {}),
     terminal: phase === 'Succeeded' || phase === 'Failed',
     ready: pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false,
     labels: pod.metadata.labels ?? noLabels,

@@ -29,6 +29,7 @@ export function trimmed(object: KubeObject): KubeObject {
     spec: {
       nodeName: spec?.nodeName,
       hostNetwork: spec?.hostNetwork,
+      ...(spec?.runtimeClassName && { runtimeClassName: spec.runtimeClassName }),
       taints: spec?.taints,
       ...(spec?.unschedulable ? { unschedulable: true } : {}),
       ...(podCIDR ? { podCIDR } : {}),

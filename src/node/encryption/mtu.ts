@@ -24,7 +24,8 @@ export function encryptedMtuKernel(
     const sandbox = world.get('Sandbox', key)!;
     const subnet = world.get('Subnet', world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '');
     // On a physical network only the agent's own routes lead into the tunnels.
-    if (!subnet || hasPhysicalPorts(subnet) || sandbox.vhostSocket !== undefined || sandbox.mtu <= least) continue;
+    if (!subnet || hasPhysicalPorts(subnet) || sandbox.vhostSocket !== undefined) continue;
+    // A small link needs the object too: its routes may have a limit from before its MTU was lowered.
     const peer = sandbox.virtualFunction === undefined ? { peer: sandbox.hostInterface } : {};
     groups.set(key, [{ ...limitOf(sandbox.mtu), in: sandbox.netns, device: sandbox.ifname, ...peer }]);
   }

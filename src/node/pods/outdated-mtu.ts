@@ -1,18 +1,44 @@
-/** Names the pods that started before the MTU of their Subnet changed. No router lies between two pods of one Subnet, so no sender is told. */
+/** The pods that started before the MTU of their Subnet changed. No router lies between two pods of one Subnet, so no sender is told. */
+import { keyOf } from '../../model/meta.ts';
 import { remark } from '../../model/verdict.ts';
+import type { Derivation } from '../../store/store.ts';
+import type { AgentInputs, SandboxFacts } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 import { ipBehindSandbox } from './sandbox-ip.ts';
 
 const MAX_NAMES = 3;
 
-/** A remark in the node's condition Ready. */
+/** An interface with another MTU than its Subnet. */
+interface OutdatedMtu {
+  readonly sandbox: SandboxFacts;
+  readonly wanted: number;
+  /** Whether the agent can change it. A guest, a sandboxed runtime or a device's driver would keep sending with the MTU that it read at its start. */
+  readonly canFollow: boolean;
+}
+
+/** Those of this node. */
+export const outdatedMtus: Derivation<AgentInputs, readonly OutdatedMtu[]> = {
+  name: 'outdatedMtus',
+  compute: (world) =>
+    world.all('Sandbox').flatMap((key) => {
+      const sandbox = world.get('Sandbox', key)!;
+      const wanted = world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.mtuInForce;
+      if (wanted === undefined || wanted === sandbox.mtu) return [];
+      const pod = world.get('Pod', keyOf(sandbox.pod));
+      const isVeth = sandbox.virtualFunction === undefined && sandbox.vhostSocket === undefined;
+      return [
+        { sandbox, wanted, canFollow: isVeth && pod !== undefined && !pod.virtualMachine && !pod.hasRuntimeClass },
+      ];
+    }),
+};
+
+/** A remark in the node's condition Ready, about the pods that keep their MTU. */
 export const podMtuHealth: NodeFeature = {
   *findings(world) {
-    const outdated = world.all('Sandbox').flatMap((key) => {
-      const { pod, mtu } = world.get('Sandbox', key)!;
-      const wanted = world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.mtuInForce ?? mtu;
-      return wanted === mtu ? [] : [`${pod.namespace}/${pod.name} (${mtu} instead of ${wanted})`];
-    });
+    const outdated = world
+      .derive(outdatedMtus, '')
+      .filter(({ canFollow }) => !canFollow)
+      .map(({ sandbox: { pod, mtu }, wanted }) => `${keyOf(pod)} (${mtu} instead of ${wanted})`);
     if (outdated.length === 0) return;
     const more = outdated.length > MAX_NAMES ? ` and ${outdated.length - MAX_NAMES} more` : '';
     yield remark(

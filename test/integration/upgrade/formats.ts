@@ -58,6 +58,7 @@ export const formats: readonly Format[] = [
       'Address_Set.addresses': 'a private Subnet admits a pod that reaches itself by its own Service',
       'Load_Balancer.selection_fields': 'a Gateway chooses the same endpoint on every node',
       'Load_Balancer.vips': 'a Service whose endpoints differ between nodes no longer keeps them in template variables',
+      'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.external_ids': 'an Egress, and no longer the Subnet, records that a switch is in its group',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'a pod with limits is in the group of its slot',
@@ -71,6 +72,7 @@ export const formats: readonly Format[] = [
     moreObjects: [],
     changes: {
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
+      'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'pods leave the groups that are deleted',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
@@ -82,6 +84,7 @@ export const formats: readonly Format[] = [
     moreObjects: [],
     changes: {
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
+      'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
     },
   },

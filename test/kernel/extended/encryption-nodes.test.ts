@@ -118,7 +118,7 @@ describe('a cluster that is installed with encryption', function () {
     await net.rotate();
     await sessionsUp();
     await assertReaches(member.from, '192.0.2.1');
-    assert.match(await cluster.bed.nbctl('list', 'Logical_Router_Port'), /gateway_mtu="1382"/);
+    assert.match(await cluster.bed.nbctl('list', 'Logical_Router_Port'), /gateway_mtu="1378"/);
     await net.wire.assertOnlyEncrypted();
   });
 

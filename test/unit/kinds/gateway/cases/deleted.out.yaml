@@ -29,7 +29,7 @@ rows:
       - fd02::100/64
     ha_chassis_group: <Gateway/used HA_Chassis_Group>
     options:
-      gateway_mtu: "1400"
+      gateway_mtu: "1396"
   Gateway/used Logical_Switch_Port:
     in: <Subnet/ext Logical_Switch>
     name: gateway/used/switch
@@ -128,7 +128,7 @@ rows:
       - fd02::102/64
     ha_chassis_group: <Gateway/serving HA_Chassis_Group>
     options:
-      gateway_mtu: "1400"
+      gateway_mtu: "1396"
   Gateway/serving Logical_Switch_Port:
     in: <Subnet/ext Logical_Switch>
     name: gateway/serving/switch

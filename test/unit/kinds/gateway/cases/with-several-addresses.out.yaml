@@ -31,7 +31,7 @@ rows:
       - fd02::101/128
     ha_chassis_group: <Gateway/out HA_Chassis_Group>
     options:
-      gateway_mtu: "1300"
+      gateway_mtu: "1296"
   Gateway/out Logical_Switch_Port:
     in: <Subnet/ext Logical_Switch>
     name: gateway/out/switch

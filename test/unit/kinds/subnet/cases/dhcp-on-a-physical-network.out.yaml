@@ -33,7 +33,7 @@ rows:
       - 192.0.2.4/24
       - fd02::4/64
     options:
-      gateway_mtu: "1400"
+      gateway_mtu: "1396"
   Subnet/office Logical_Switch_Port 3:
     in: <Subnet/office Logical_Switch 2>
     name: subnet/office/switch

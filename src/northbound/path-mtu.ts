@@ -2,11 +2,13 @@
  * A pod's interface silently drops packets above its MTU. If other pods can send such packets, the router's port in the Subnet gets `gateway_mtu`,
  * and the router answers them with an ICMP error (RFC 1191, RFC 8201).
  */
-import { isPhysical } from '../../model/addressing/physical.ts';
-import type { Inputs } from '../../model/facts.ts';
-import type { Derivation, World } from '../../store/store.ts';
-import { acceptedSubnetsOf, type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
-import { peersOf } from '../../topology/peerings/peerings.ts';
+
+import { isPhysical } from '../model/addressing/physical.ts';
+import type { Inputs } from '../model/facts.ts';
+import type { Derivation, World } from '../store/store.ts';
+import { acceptedSubnetsOf, type SubnetNetwork, subnetNetwork } from '../topology/addressing/subnets.ts';
+import { peersOf } from '../topology/peerings/peerings.ts';
+import { type Columns, map } from './rows.ts';
 
 /** ovn-northd writes four flows for each pair of a port with `gateway_mtu` and another port of its router, so the pairs of a Vpc are limited. */
 const MAX_PORT_PAIRS = 2500;
@@ -36,6 +38,34 @@ const senders: Derivation<Inputs, { readonly mtu: number; readonly isChecked: bo
 export function checksPacketSize(world: World<Inputs>, { vpc = '', mtu }: SubnetNetwork): boolean {
   const largest = world.derive(senders, vpc);
   return mtu < largest.mtu && largest.isChecked;
+}
+
+/** At a port on a VLAN, OVN lets packets exceed `gateway_mtu` by the size of a VLAN tag, and the receiver's interface would drop them. */
+const VLAN_TAG = 4;
+/** An IPv6 sender ignores a smaller MTU. */
+const IPV6_MIN_MTU = 1280;
+
+/** The `gateway_mtu` that stops all packets above an MTU at a router's port in an External Subnet. */
+export const checkedMtuIn = (spec: Inputs['Subnet']['spec'] | undefined, mtu: number): number =>
+  spec?.physical?.vlan ? Math.max(mtu - VLAN_TAG, Math.min(mtu, IPV6_MIN_MTU)) : mtu;
+
+/** The columns of a router port that answers packets above an MTU. */
+export const sizeCheck = (mtu: number): Columns<'Logical_Router_Port'> => ({
+  options: map({ gateway_mtu: String(mtu) }),
+});
+
+const smallestOfDifferentMtus: Derivation<Inputs, number | undefined, [vpc: string]> = {
+  name: 'smallestOfDifferentMtus',
+  compute(world, vpc) {
+    const mtus = new Set(world.derive(overlayMtus, vpc));
+    return mtus.size > 1 ? Math.min(...mtus) : undefined;
+  },
+};
+
+/** The same for a port that leads to the nodes, if it needs the check. A node's interfaces into a Vpc have the smallest MTU of its Subnets. */
+export function sizeCheckTowardsNodes(world: World<Inputs>, vpc: string): Columns<'Logical_Router_Port'> {
+  const mtu = world.derive(smallestOfDifferentMtus, vpc);
+  return mtu === undefined ? {} : sizeCheck(mtu);
 }
 
 /** The note on a Subnet that needs the check and does not get it; else empty. */
