@@ -1,6 +1,7 @@
 /** Ends the flows through a node's Gateways that an edit has given another source address. Their next packet gets the new address. */
+
 import { type Egress, findCondition, type Subnet } from '../../../src/api/index.ts';
-import { switchSelector } from '../../../src/kernel/connections.ts';
+import { type Connection, switchSelector } from '../../../src/kernel/connections.ts';
 import type { Log } from '../../../src/log.ts';
 import {
   addressKey,
@@ -10,19 +11,26 @@ import {
   loadBalancerTraffic,
   type PodEgresses,
 } from '../../../src/node/connections/gateway-snat.ts';
-import { isOutdated } from '../../../src/node/connections/stale-snat.ts';
+import { hasEarlierSource, isOutdated, type SnatRules } from '../../../src/node/connections/stale-snat.ts';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { gatewayRouterName } from '../../../src/northbound/names.ts';
 import { equal } from '../../../src/store/equal.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { flushConnections } from '../host/control-socket.ts';
-import { Sweeps } from './sweeps.ts';
+import { SavedRules } from './saved-rules.ts';
+import { type Found, resultOf, Sweeps } from './sweeps.ts';
 import { deleteEach, switchConnections } from './tables.ts';
 
 /** The state of one Gateway before a change. */
 interface Earlier {
   readonly gateway: GatewaySnat;
+  readonly pods: PodEgresses;
+}
+
+/** The state of all Gateways of a node. */
+interface Saved {
+  readonly gateways: readonly GatewaySnat[];
   readonly pods: PodEgresses;
 }
 
@@ -34,34 +42,52 @@ export class GatewayFlows {
   /** The Gateways that have changed since the last search began. A label on a namespace changes many pods, and one record is enough for all. */
   readonly #changed = new Set<string>();
   #gateways: readonly GatewaySnat[] = [];
+  readonly #saved: SavedRules<Saved>;
+  #ofPreviousAgent: Saved | undefined;
+  /** The addresses that had Egresses under the previous agent, and that no watch has shown yet. */
+  #unseen = new Set<string>();
 
-  constructor(store: Store<AgentInputs>, log: Log) {
+  constructor(store: Store<AgentInputs>, folder: string, log: Log) {
+    this.#saved = new SavedRules(folder, 'gateway-snat', log);
     this.#store = store;
     this.#sweeps = new Sweeps((changes, signal) => this.#sweep(changes, signal), log);
   }
 
+  /** Reads the rules of the previous agent. Must be called first. */
+  async recall(): Promise<void> {
+    this.#ofPreviousAgent = await this.#saved.read();
+    this.#unseen = new Set(this.#ofPreviousAgent?.pods.keys());
+  }
+
   /** Sets the rules. A Gateway that is new to this agent is searched too, because it may have lost an address while no agent ran. */
   want(gateways: readonly GatewaySnat[]): void {
+    const previous = this.#ofPreviousAgent;
+    this.#ofPreviousAgent = undefined;
+    if (previous) for (const gateway of previous.gateways) this.#sweeps.add({ gateway, pods: previous.pods });
     for (const gateway of gateways) {
       const before = this.#gateways.find(({ name }) => name === gateway.name);
+      if (previous?.gateways.some(({ name }) => name === gateway.name)) continue;
       if (!equal(before, gateway)) this.#record(before ?? gateway);
     }
     this.#gateways = gateways;
+    this.#saved.save({ gateways, pods: this.#pods });
   }
 
   /** Sets the Egresses of an address. A pod that starts or ends has no flows to correct, so only `isRunning` starts a search. */
   setEgresses(vpc: string, address: string, egresses: readonly string[], isRunning: boolean): void {
     const key = addressKey(vpc, address);
+    this.#unseen.delete(key);
     if (equal(this.#pods.get(key) ?? [], egresses)) return;
     for (const gateway of this.#gateways)
       if (isRunning && gateway.vpc === vpc && !this.#changed.has(gateway.name)) this.#record(gateway);
     if (egresses.length > 0) this.#pods.set(key, egresses);
     else this.#pods.delete(key);
+    this.#saved.save({ gateways: this.#gateways, pods: this.#pods });
   }
 
   /** Resolves when no search is under way. */
-  stop(): Promise<void> {
-    return this.#sweeps.stop();
+  async stop(): Promise<void> {
+    await Promise.all([this.#sweeps.stop(), this.#saved.stop()]);
   }
 
   #record(gateway: GatewaySnat): void {
@@ -69,33 +95,44 @@ export class GatewayFlows {
     this.#sweeps.add({ gateway, pods: new Map(this.#pods) });
   }
 
-  #isInEffect(kind: 'Egress' | 'Subnet', name: string): boolean {
+  /** Whether OVN has the present spec of an object, whether the controller has still to apply it, or whether the controller has refused it. */
+  #stateOf(kind: 'Egress' | 'Subnet', name: string): 'inEffect' | 'awaited' | 'refused' {
     const object = this.#store.raw(kind, name) as Egress | Subnet | undefined;
     const programmed = findCondition(object?.status?.conditions, 'Programmed');
-    return programmed?.reason === 'Programmed' && programmed.observedGeneration === object?.metadata.generation;
+    if (programmed?.observedGeneration !== object?.metadata.generation) return 'awaited';
+    if (programmed?.reason === 'Programmed') return 'inEffect';
+    return findCondition(object?.status?.conditions, 'Reconciling')?.status === 'True' ? 'awaited' : 'refused';
   }
 
-  async #sweep(changes: readonly Earlier[], signal: AbortSignal): Promise<boolean> {
+  async #sweep(changes: readonly Earlier[], signal: AbortSignal): Promise<Found> {
     this.#changed.clear();
     const { world } = this.#store;
     const datapath = datapathOf(world);
     const isOfService = loadBalancerTraffic(world);
-    const stale: (readonly string[])[] = [];
+    const stale: { readonly connection: Connection; readonly isCertain: boolean }[] = [];
+    let isAwaited = false;
     for (const gateway of this.#gateways) {
       const earlier = changes
         .filter((each) => each.gateway.name === gateway.name)
         .map((each) => gatewaySnatRules(each.gateway, each.pods));
       const zone = world.get('Zones', local)?.byPort.get(`${gatewayRouterName(gateway.name)}_snat`);
       if (earlier.length === 0 || zone === undefined) continue;
-      const rules = gatewaySnatRules(gateway, this.#pods, (kind, name) => this.#isInEffect(kind, name));
+      const known = gatewaySnatRules(gateway, this.#pods, (kind, name) => {
+        const state = this.#stateOf(kind, name);
+        isAwaited ||= state === 'awaited';
+        return state === 'inEffect';
+      });
+      const rules: SnatRules = (pod, peer) =>
+        this.#unseen.has(addressKey(gateway.vpc, pod)) ? undefined : known(pod, peer);
       for (const connection of await switchConnections(datapath, zone))
         if (
           hasLostAddress(connection, gateway, rules) ||
           (!isOfService(connection) && isOutdated(connection, rules, earlier))
         )
-          stale.push(switchSelector(connection));
+          stale.push({ connection, isCertain: hasEarlierSource(connection, rules, earlier) });
     }
-    await deleteEach(stale, (selector) => flushConnections(datapath, selector), signal);
-    return stale.length > 0;
+    const selectors = stale.map(({ connection }) => switchSelector(connection));
+    await deleteEach(selectors, (selector) => flushConnections(datapath, selector), signal);
+    return isAwaited ? 'pending' : resultOf(stale, ({ isCertain }) => isCertain);
   }
 }

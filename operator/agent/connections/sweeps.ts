@@ -6,13 +6,23 @@ import type { Log } from '../../../src/log.ts';
 
 /** Milliseconds after a change during which the searches go on. */
 const WINDOW_MS = 60_000;
+/** The same while each search shows that OVN has not applied the change yet. */
+const LONGEST_WINDOW_MS = 3_600_000;
+/** A slow sender can miss a search, so one that finds nothing does not end that state. */
+const AFTER_PENDING_MS = 10_000;
 const FIRST_PAUSE_MS = 1_000;
 const SHORT_PAUSE_MS = 2_000;
 /** A pause is at least this many times as long as a search that found nothing, so that a large table does not keep the node busy. */
 const REST_FACTOR = 4;
 
-/** Deletes the entries that the recent changes have outdated. Resolves to whether it found any. */
-export type Sweep<Change> = (changes: readonly Change[], signal: AbortSignal) => Promise<boolean>;
+/**
+ * The result of a search. `pending`: OVN may not have the change yet, because a flow has an outdated entry or the controller is behind.
+ * `suspected`: it found entries that may also be right, which is no reason to go on for longer.
+ */
+export type Found = 'nothing' | 'suspected' | 'pending';
+
+/** Deletes the entries that the recent changes have outdated. */
+export type Sweep<Change> = (changes: readonly Change[], signal: AbortSignal) => Promise<Found>;
 
 /** The searches of one table, one at a time. */
 export class Sweeps<Change> {
@@ -23,6 +33,7 @@ export class Sweeps<Change> {
   #timer: NodeJS.Timeout | undefined;
   #dueAt = Number.POSITIVE_INFINITY;
   #restsUntil = 0;
+  #pendingAt = Number.NEGATIVE_INFINITY;
   #running: Promise<void> | undefined;
 
   constructor(sweep: Sweep<Change>, log: Log) {
@@ -57,17 +68,27 @@ export class Sweeps<Change> {
   async #run(): Promise<void> {
     const start = performance.now();
     const changes = this.#changes.map(({ change }) => change);
-    const hasFound = await this.#sweep(changes, this.#stopping.signal).catch((error: unknown) => {
+    const found = await this.#sweep(changes, this.#stopping.signal).catch((error: unknown) => {
       this.#log.warn('cannot end outdated connections', { error });
-      return false;
+      return 'nothing';
     });
+    const hasFound = found !== 'nothing';
+    if (found === 'pending') this.#pendingAt = start;
     const end = performance.now();
     this.#running = undefined;
     this.#dueAt = Number.POSITIVE_INFINITY;
-    this.#restsUntil = end + Math.max(SHORT_PAUSE_MS, hasFound ? 0 : REST_FACTOR * (end - start));
-    this.#changes = this.#changes.filter(({ at }) => start - at < WINDOW_MS);
+    const isRecent = this.#changes.some(({ at }) => start - at < WINDOW_MS);
+    this.#restsUntil = end + Math.max(SHORT_PAUSE_MS, hasFound && isRecent ? 0 : REST_FACTOR * (end - start));
+    const windowMs = start - this.#pendingAt < AFTER_PENDING_MS ? LONGEST_WINDOW_MS : WINDOW_MS;
+    this.#changes = this.#changes.filter(({ at }) => start - at < windowMs);
     const latest = this.#changes.at(-1);
     // The pauses double while nothing is found.
-    if (latest) this.#schedule(hasFound ? 0 : end - latest.at);
+    if (latest) this.#schedule(hasFound ? 0 : end - Math.max(latest.at, this.#pendingAt));
   }
+}
+
+/** The result of a search that has deleted these entries. */
+export function resultOf<Entry>(deleted: readonly Entry[], isCertain: (entry: Entry) => boolean): Found {
+  if (deleted.length === 0) return 'nothing';
+  return deleted.some(isCertain) ? 'pending' : 'suspected';
 }

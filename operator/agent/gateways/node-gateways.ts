@@ -50,7 +50,7 @@ export class NodeGateways {
       log,
     });
     this.#announcer = new Announcer(log);
-    this.#flows = new GatewayFlows(store, log);
+    this.#flows = new GatewayFlows(store, folder, log);
     this.#translations = new Translations({
       client,
       file: join(folder, 'holders.json'),
@@ -64,8 +64,8 @@ export class NodeGateways {
   }
 
   /** Reads what the previous agent knew. Must be called before the store is followed. */
-  recall(): Promise<void> {
-    return this.#translations.recall();
+  async recall(): Promise<void> {
+    await Promise.all([this.#translations.recall(), this.#flows.recall()]);
   }
 
   /** Passes on what the store wants. */

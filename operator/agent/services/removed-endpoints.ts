@@ -32,8 +32,17 @@ export class RemovedEndpoints {
     this.#current = services;
     for (const [key, endpoints] of previous)
       if (services.get(key) !== endpoints) for (const each of endpoints) this.#flushLater(tuplesOf(each), 0);
-    for (const [key, endpoints] of services)
-      if (previous.get(key) !== endpoints) for (const each of endpoints) this.#forget(tuplesOf(each));
+    for (const [key, endpoints] of services) {
+      if (previous.get(key) === endpoints) continue;
+      // An endpoint that every client could use counts as removed when the traffic policy becomes Local.
+      const wasForAll = new Set(
+        previous
+          .get(key)
+          ?.filter(({ isLocal }) => !isLocal)
+          .map(tuplesOf),
+      );
+      for (const each of endpoints) if (!each.isLocal || !wasForAll.has(tuplesOf(each))) this.#forget(tuplesOf(each));
+    }
   }
 
   /** Resolves when no flush is under way. */

@@ -10,6 +10,7 @@ import { endStaleFlows, udpPortsOf } from './stale-flows.ts';
 /** How a {@link ServiceProxy} is set up. */
 export type ServiceProxyOptions = Pick<ProxyHealthOptions, 'healthy' | 'eligible'> & {
   readonly reachesOwnPods: () => boolean;
+  readonly isExternal: (client: string) => boolean;
   readonly log: Log;
 };
 
@@ -42,7 +43,7 @@ export class ServiceProxy {
     this.#staleFlows = new Retrigger(async () => {
       const recent = [...this.#recent.keys()];
       for (const [port, at] of this.#recent) if (performance.now() - at > recentMs) this.#recent.delete(port);
-      if (this.#services) await endStaleFlows(this.#services, options.log, recent);
+      if (this.#services) await endStaleFlows(this.#services, options.log, recent, options.isExternal);
     });
   }
 

@@ -1,5 +1,7 @@
 /** What the node does for Services beside its nftables table. */
 
+import { isInRanges } from '../../../src/net/cidr.ts';
+import { internalClients } from '../../../src/node/connections/internal-clients.ts';
 import { healthCheckRelief } from '../../../src/node/health/relief.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { tablesProblem } from '../../../src/node/kernel-features.ts';
@@ -20,6 +22,7 @@ export function services({ node, store, followed, kernel, log }: Core): Task {
     healthy: () => store.world.get('Kernel', 'services') !== undefined && tablesProblem(store.world) === undefined,
     eligible: () => isEligible(store.raw('Node', node)) && !isRelieved('Cluster'),
     reachesOwnPods: () => !isRelieved('Local'),
+    isExternal: (client) => !isInRanges(store.world.derive(internalClients, node), client),
     log,
   });
   const removed = new RemovedEndpoints((match) => flushConnections(datapathOf(store.world), match), log);

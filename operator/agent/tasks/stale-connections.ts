@@ -1,17 +1,19 @@
 /** Ends the tracked connections that would keep running traffic from following a change. The task of Gateways does the same for their SNAT. */
+
+import { dirname } from 'node:path';
 import { type Connection, kernelSelector, switchSelector } from '../../../src/kernel/connections.ts';
-import { formatAddress } from '../../../src/net/address.ts';
+import { entriesOf } from '../../../src/model/service-shards.ts';
 import { hostPort } from '../../../src/net/text.ts';
-import { addressKey } from '../../../src/node/connections/gateway-snat.ts';
 import { isOutdated, movedFloatingAddresses, nodeSnatRules } from '../../../src/node/connections/stale-snat.ts';
 import { removedTcpEndpoints, type TcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
-import { floatingInto } from '../../../src/node/egress/floating-addresses.ts';
+import { lacksTranslation, translatedDestinations } from '../../../src/node/connections/translated-destinations.ts';
 import { type NodeEgress, nodeEgress } from '../../../src/node/egress/node-egress.ts';
 import { local } from '../../../src/node/facts.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { ipBehindSandbox } from '../../../src/node/pods/sandbox-ip.ts';
 import { equal } from '../../../src/store/equal.ts';
-import { Sweeps } from '../connections/sweeps.ts';
+import { SavedRules } from '../connections/saved-rules.ts';
+import { resultOf, Sweeps } from '../connections/sweeps.ts';
 import { deleteEach, kernelConnections, switchConnections } from '../connections/tables.ts';
 import { flushConnections } from '../host/control-socket.ts';
 import { deleteFlows } from '../services/delete-flows.ts';
@@ -26,7 +28,8 @@ const specialCasesOf = ({ families }: NodeEgress): unknown =>
   ]);
 
 /** Ends the flows that leave through the node, if an edit of `snat` or `snatExceptions` concerns them, and the node's own flows to a floating address that has moved. */
-export function staleMasquerading({ node, store, followed, log }: Core): Task {
+export function staleMasquerading({ options, node, store, followed, log }: Core): Task {
+  const saved = new SavedRules<NodeEgress>(dirname(options.cniSocket), 'node-snat', log);
   let current: NodeEgress | undefined;
   const sweeps = new Sweeps<NodeEgress>(async (changes, signal) => {
     const connections = await kernelConnections(['--zone', '0']);
@@ -42,7 +45,8 @@ export function staleMasquerading({ node, store, followed, log }: Core): Task {
       if (isMisdirected || isOutdated(connection, rules, earlier)) stale.push(kernelSelector(connection));
     }
     await deleteEach(stale, deleteFlows, signal);
-    return stale.length > 0;
+    // The agent writes these rules itself, so it waits for no other program.
+    return stale.length > 0 ? 'suspected' : 'nothing';
   }, log);
   followed.add(
     'SNAT of the node',
@@ -50,13 +54,20 @@ export function staleMasquerading({ node, store, followed, log }: Core): Task {
     (egress) => {
       if (current && !equal(specialCasesOf(current), specialCasesOf(egress))) sweeps.add(current);
       current = egress;
+      saved.save(egress);
     },
   );
-  return { stop: () => sweeps.stop() };
+  return {
+    async start() {
+      current = await saved.read();
+    },
+    stop: () => Promise.all([sweeps.stop(), saved.stop()]),
+  };
 }
 
-/** Ends the flows that pods began before a floating address of their Vpc had a target. OVN can't add DNAT to an entry that exists. */
-export function untranslatedPodFlows({ store, followed, log }: Core): Task {
+/** Ends the flows that pods began before a floating address of their Vpc had a target, or before a Service had their destination. */
+export function untranslatedPodFlows({ options, store, followed, log }: Core): Task {
+  const saved = new SavedRules<ReadonlySet<string>>(dirname(options.cniSocket), 'destinations', log);
   let current: ReadonlySet<string> | undefined;
   const sweeps = new Sweeps<string>(async (added, signal) => {
     const { world } = store;
@@ -68,31 +79,36 @@ export function untranslatedPodFlows({ store, followed, log }: Core): Task {
           world.get('Subnet', ipBehindSandbox(world, key)?.spec.subnet ?? '')?.spec.vpc,
         ]),
     );
-    const wanted = new Set(added.filter((key) => current?.has(key)));
-    const stale: (readonly string[])[] = [];
-    for (const connection of await switchConnections(datapathOf(world))) {
-      const { zone, original, reply } = connection;
-      if (reply.source === original.destination && wanted.has(addressKey(vpcOfZone.get(zone) ?? '', reply.source)))
-        stale.push(switchSelector(connection));
-    }
-    await deleteEach(stale, (selector) => flushConnections(datapathOf(world), selector), signal);
-    return stale.length > 0;
+    const vpcs = new Set(vpcOfZone.values());
+    const wanted = new Set(added.filter((key) => current?.has(key) && vpcs.has(key.split(' ', 1)[0])));
+    if (wanted.size === 0) return 'nothing';
+    const nodes = new Set(world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []));
+    const stale: Connection[] = [];
+    for (const connection of await switchConnections(datapathOf(world)))
+      if (lacksTranslation(connection, vpcOfZone.get(connection.zone) ?? '', wanted, nodes)) stale.push(connection);
+    await deleteEach(stale.map(switchSelector), (selector) => flushConnections(datapathOf(world), selector), signal);
+    // The agent does not know whether OVN balances a Service in a Vpc: its endpoints may be in another.
+    return stale.length > 0 ? 'suspected' : 'nothing';
   }, log);
   followed.add(
-    'floating addresses of Vpcs',
-    (world) =>
-      world
-        .all('Vpc')
-        .flatMap((vpc) =>
-          world.derive(floatingInto, vpc).map(({ address }) => addressKey(vpc, formatAddress(address))),
-        ),
+    'translated destinations',
+    (world) => world.derive(translatedDestinations, ''),
     (keys) => {
       for (const key of keys) if (current && !current.has(key)) sweeps.add(key);
       current = new Set(keys);
+      saved.save(current);
     },
   );
-  return { stop: () => sweeps.stop() };
+  return {
+    async start() {
+      current = await saved.read();
+    },
+    stop: () => Promise.all([sweeps.stop(), saved.stop()]),
+  };
 }
+
+/** Stands for the endpoints that were removed while no agent ran. An attempt whose endpoint is only slow gets a new entry with its next SYN. */
+const anyEndpoint = '*';
 
 const connecting = ['--state', 'SYN_SENT'] as const;
 
@@ -102,11 +118,13 @@ const connecting = ['--state', 'SYN_SENT'] as const;
  */
 export function staleConnectionAttempts({ store, followed, log }: Core): Task {
   let current: TcpEndpoints = [];
-  let suspects: ReadonlySet<string> = new Set();
+  /** The endpoints of the unanswered attempts in the last search, by connection. */
+  let suspects: ReadonlyMap<string, string> = new Map();
   const sweeps = new Sweeps<string>(async (endpoints, signal) => {
     const removed = new Set(endpoints);
+    const isServed = (endpoint: string): boolean => entriesOf(current).some(([, each]) => each.has(endpoint));
     const seenBefore = suspects;
-    const seen = new Set<string>();
+    const seen = new Map<string, string>();
     // Another Service or Vpc may still use the endpoint's address, so an attempt must be unanswered in two searches.
     const stuckIn = (connections: Iterable<Connection>): readonly Connection[] => {
       const stuck: Connection[] = [];
@@ -114,9 +132,10 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
         const { isConnecting, original, reply } = connection;
         if (!isConnecting) continue;
         const endpoint = hostPort(reply.source, reply.sourcePort);
-        if (!removed.has(endpoint) || endpoint === hostPort(original.destination, original.port)) continue;
+        if (endpoint === hostPort(original.destination, original.port)) continue;
+        if (!removed.has(endpoint) && !removed.has(anyEndpoint)) continue;
         const key = JSON.stringify(connection);
-        seen.add(key);
+        seen.set(key, endpoint);
         if (seenBefore.has(key)) stuck.push(connection);
       }
       return stuck;
@@ -128,12 +147,13 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
     suspects = seen;
     await deleteEach(inKernel.map(kernelSelector), (selector) => deleteFlows([...selector, ...connecting]), signal);
     await deleteEach(inSwitch.map(switchSelector), (selector) => flushConnections(datapath, selector), signal);
-    return seen.size > 0;
+    return resultOf([...new Set(seen.values())], (endpoint) => removed.has(endpoint) && !isServed(endpoint));
   }, log);
   followed.add(
     'TCP endpoints',
     (world) => world.derive(tcpEndpoints, ''),
     (services) => {
+      if (current.length === 0 && store.world.get('Recalled', local)?.sandboxes.size) sweeps.add(anyEndpoint);
       for (const endpoint of removedTcpEndpoints(current, services)) sweeps.add(endpoint);
       current = services;
     },

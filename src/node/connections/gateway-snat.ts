@@ -1,10 +1,12 @@
 /** The SNAT rules of the Gateways that a node carries, in the order of their `NAT` rows: floating addresses, Egresses, Subnets. */
+
 import type { Connection } from '../../kernel/connections.ts';
 import { balancedServices, egressesOfGateway, ipsByGateway, subnetsOfGateway } from '../../model/indexes.ts';
 import { familyOf } from '../../net/address.ts';
-import { type Cidr, isInRanges } from '../../net/cidr.ts';
+import { type Cidr, isInRanges, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { sourceAddress } from '../../topology/egress/carriers.ts';
+import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { endpointsOfService } from '../../topology/services/services.ts';
 import { type AgentInputs, type GatewayPlace, local } from '../facts.ts';
 import { rangesOf, type SnatRules } from './stale-snat.ts';
@@ -65,15 +67,20 @@ function snatOf(world: World<AgentInputs>, gateway: GatewayPlace): GatewaySnat {
       const destinations = spec.destinations && rangesOf(spec.destinations);
       return { kind: 'Egress', name, addresses: spec.snatService ? shownAddresses : chosen(spec), destinations };
     }),
-    subnets: world.list(subnetsOfGateway, gateway.name).map((name) => {
+    subnets: world.list(subnetsOfGateway, gateway.name).flatMap((name) => {
       const { cidrs, egress } = world.get('Subnet', name)!.spec;
-      return {
-        kind: 'Subnet',
-        name,
-        cidrs: rangesOf(cidrs),
-        addresses: chosen(egress),
-        exceptions: rangesOf(egress.snatExceptions),
-      };
+      const rule = { kind: 'Subnet', name, addresses: chosen(egress) } as const;
+      const own = rangesOf(cidrs);
+      const hosts = [...world.derive(forwardedByHop, gateway.vpc)].filter(([hop]) => isInRanges(own, hop));
+      const outside = rangesOf(world.get('Subnet', gateway.subnet)?.spec.cidrs);
+      return [
+        { ...rule, cidrs: own, exceptions: rangesOf(egress.snatExceptions) },
+        // The hosts behind the Subnet's pods have no exceptions.
+        {
+          ...rule,
+          cidrs: hosts.flatMap(([, networks]) => rangesOf(networks)).flatMap((range) => without(range, outside)),
+        },
+      ];
     }),
   };
 }

@@ -66,3 +66,13 @@ export function movedFloatingAddresses(
       if (old.get(address) !== targets.get(address)) moved.set(address, targets.get(address) ?? address);
   return moved;
 }
+
+/** Whether a connection has exactly the source address that an earlier rule gave it, and that the present rules do not give. */
+export function hasEarlierSource(
+  { original, reply }: Connection,
+  rules: SnatRules,
+  earlier: readonly SnatRules[],
+): boolean {
+  const gives = (each: SnatRules): boolean => each(original.source, original.destination) === reply.destination;
+  return !gives(rules) && earlier.some(gives);
+}

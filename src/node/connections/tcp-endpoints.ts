@@ -4,7 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { type ByService, byService } from '../../model/service-shards.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { serviceRoutes } from '../../topology/services/services.ts';
+import { withRelayedRoutes } from '../services/relayed-routes.ts';
 
 /** The endpoints as `address:port`, by Service. */
 export type TcpEndpoints = ByService<ReadonlySet<string>>;
@@ -26,8 +26,7 @@ const ofService: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'tcpEndpointsOfService',
   compute: (world, key) =>
     new Set(
-      world
-        .derive(serviceRoutes, key)
+      withRelayedRoutes(world, key)
         .flatMap(({ protocol, cluster, local }) => (protocol === 'TCP' ? [...cluster, ...local] : []))
         .map(({ address, port }) => hostPort(address, port)),
     ),

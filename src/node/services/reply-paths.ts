@@ -6,6 +6,7 @@ import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import { claimedAddresses, subnetsOfVpc } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { linkPortName, nodePortName } from '../../model/port-names.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
@@ -62,15 +63,18 @@ const portOfNode: Derivation<
   },
 };
 
+const ofLocalServices = byService('endpointsOfLocalServices', (world: World<AgentInputs>, key, node) =>
+  world.get('Service', key)?.externalLocal
+    ? world.derive(endpointsOfService, key).filter((endpoint) => endpoint.node === node)
+    : undefined,
+);
+
 /** The endpoints on a node of all Services with `externalTrafficPolicy: Local`, also those that are not ready. */
 const localEndpoints: Derivation<AgentInputs, readonly ServedSocket[], [node: string]> = {
   name: 'socketsOfLocalServices',
   compute: (world, node) =>
-    world
-      .all('Service')
-      .filter((key) => world.get('Service', key)?.externalLocal)
-      .flatMap((key) => world.derive(endpointsOfService, key))
-      .filter((endpoint) => endpoint.node === node)
+    entriesOf(world.derive(ofLocalServices, node))
+      .flatMap(([, endpoints]) => endpoints)
       .flatMap(({ address, ports }) =>
         ports.flatMap(({ protocol, port }) => (port === undefined ? [] : [{ protocol, address, port }])),
       ),

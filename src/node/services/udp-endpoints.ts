@@ -5,10 +5,8 @@ import { byService, entriesOf } from '../../model/service-shards.ts';
 import { familyOf } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { wantsStrict } from '../../topology/addressing/enforcement.ts';
-import { sharingVpcs } from '../../topology/addressing/service-links.ts';
-import { offeredBy } from '../../topology/services/offers-in-status.ts';
-import { relaysOf, throughRelays } from '../../topology/services/relay-ports.ts';
-import { addressesOfService, isForwarded, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
+import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
+import { sharedRoutes } from './relayed-routes.ts';
 import { type Target, targets } from './ways.ts';
 
 /** An address and port of a Service, and one of its endpoints. */
@@ -16,6 +14,8 @@ export interface UdpEndpoint {
   /** A node port has no address: it is at those of all nodes. */
   readonly service: { readonly address?: string; readonly port: number };
   readonly endpoint: Target;
+  /** Present if a traffic policy `Local` lets only some clients use the endpoint. */
+  readonly isLocal?: true;
 }
 
 /** Those of all Services. The list of a Service that has not changed is the same object as before. */
@@ -42,7 +42,11 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
       .filter(({ protocol }) => protocol === 'UDP')
       .flatMap(({ family, port, nodePort, cluster, local }) => {
         const behind = (door: UdpEndpoint['service'], isLocal: boolean): readonly UdpEndpoint[] =>
-          targets(isLocal ? local : cluster).map((endpoint) => ({ service: door, endpoint }));
+          targets(isLocal ? local : cluster).map((endpoint) => ({
+            service: door,
+            endpoint,
+            ...(isLocal && { isLocal }),
+          }));
         return [
           ...[...clusterIPs, ...outer]
             .filter((address) => familyOf(address) === family)
@@ -52,12 +56,3 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
       });
   },
 };
-
-/** The default Vpc reaches the endpoints of a shared Service at their relay ports. */
-function sharedRoutes(world: World<Inputs>, key: string, routes: readonly ServiceRoute[]): readonly ServiceRoute[] {
-  return world.derive(sharingVpcs, '').flatMap((vpc) => {
-    const link = world.get('Vpc', vpc)?.serviceLink;
-    if (link === undefined || !offeredBy(world, vpc, 'sharedServices').includes(key)) return [];
-    return routes.map((route) => throughRelays(world.derive(relaysOf, vpc, 'sharedServices'), key, route, link));
-  });
-}

@@ -1,5 +1,8 @@
 // With externalTrafficPolicy: Local a pod sees its clients, and its replies take the path of the request, however its other traffic leaves.
+
 import assert from 'node:assert/strict';
+import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
+import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { Cluster, type RunningPod } from '../../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../../support/bed/external.ts';
 import { endpointSlices, service } from '../../support/expect/objects.ts';
@@ -9,6 +12,7 @@ import { eventually } from '../../support/packets/traffic.ts';
 import { sketch } from '../../support/topology/history.ts';
 
 const [port, echoPort] = [7030, 7031];
+const isPatched = chosenOvnVersion() === '26.03' && chosenOvnBuild() === 'source';
 const client = [underlayHostAddress.ipv4, underlayHostAddress.ipv6];
 const campus = (number: number) => [`192.0.2.${number}`, `fd02::${number}`];
 const list = (number: number) => JSON.stringify(campus(number));
@@ -165,8 +169,12 @@ s.settimeout(2); s.sendto(b'large', (sys.argv[1], ${nodePort})); print(len(s.rec
       it('keep their address when the Subnet has no egress, also after restarts', async () => {
         await subnet('mode: None');
         await cluster.wait(`vsub/${name}`, 'jsonpath={.status.egress.mode}=None');
-        await cluster.restartAgent('n1');
+        await cluster.agents.get('n1')!.kill();
         await cluster.bed.node('n1').restart('ovn-controller');
+        await cluster.bed.nbctl('--wait=hv', 'sync');
+        // An unpatched ovn-controller has deleted the flows, and only the agent restores them.
+        if (isPatched) await assertKept();
+        await cluster.restartAgent('n1');
         await assertKept();
       });
 

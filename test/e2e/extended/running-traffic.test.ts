@@ -1,6 +1,8 @@
 // Running traffic follows a change, and no packet vanishes or leaks silently. The flows never pause, so their tracked connections never expire.
+
 import assert from 'node:assert/strict';
 import { isIPv6 } from 'node:net';
+import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
 import { chosenOvnVersion } from '../../../tools/ovn-root.ts';
 import { Cluster, type RunningPod } from '../../support/bed/cluster.ts';
 import { type ExternalHost, underlayHostAddress } from '../../support/bed/external.ts';
@@ -12,6 +14,9 @@ import { serveUdpSizes, udp } from '../../support/packets/udp-echo.ts';
 import { sketch } from '../../support/topology/history.ts';
 
 const port = 7030;
+/** The UDP payload of a packet of 1301 bytes. */
+const justAbove = (address: string) => 1301 - (isIPv6(address) ? 48 : 28);
+const isPatched = chosenOvnVersion() === '26.03' && chosenOvnBuild() === 'source';
 const far = [underlayHostAddress.far.ipv4, underlayHostAddress.far.ipv6];
 /** An address of each family on the physical network. */
 const campus = (number: number) => [`192.0.2.${number}`, `fd02::${number}`];
@@ -19,8 +24,12 @@ const list = (...numbers: readonly number[]) => JSON.stringify(numbers.flatMap(c
 const selects = (app: string) => `namespaceSelector: {}, podSelector: {matchLabels: {app: ${app}}}`;
 const gateway = (...numbers: readonly number[]) =>
   `Gateway edge {vpc: team, placement: {preferredNodes: [n2]}, external: {subnet: campus, addresses: ${list(...numbers)}}}`;
-const team = (egress = '') =>
-  `Subnet team {vpc: team, cidrs: [10.80.0.0/24, "fd00:80::/64"], ${selects('team')}, egress: {mode: Centralized, gateways: [edge], ${egress}}}`;
+const spare = (spec = '') =>
+  `Gateway spare {vpc: team, placement: {preferredNodes: [n2]}, external: {subnet: campus, addresses: ${list(150)}}, ${spec}}`;
+const floating = (number: number) =>
+  `IP team/public {subnet: campus, addresses: ${list(number)}, floating: true, target: {kind: Pod, name: team}}`;
+const team = (egress = '', gateways = 'edge') =>
+  `Subnet team {vpc: team, cidrs: [10.80.0.0/24, "fd00:80::/64"], ${selects('team')}, egress: {mode: Centralized, gateways: [${gateways}], ${egress}}}`;
 const small = (spec = 'mtu: 1300') =>
   `Subnet small {vpc: default, cidrs: [10.81.0.0/24, "fd00:81::/64"], ${selects('small')}, ${spec}}`;
 const egress = (name: string, spec: string) =>
@@ -137,15 +146,35 @@ describe('running traffic', function () {
         130,
       ],
       ['a deleted Egress', () => cluster.kubectl('delete', 'vout', '--all'), 110],
-      [
-        'a new floating address',
-        () =>
-          apply(
-            `IP team/public {subnet: campus, addresses: ${list(120)}, floating: true, target: {kind: Pod, name: team}}`,
-          ),
-        120,
-      ],
+      ['a new floating address', () => apply(floating(120)), 120],
       ['a deleted floating address', () => cluster.kubectl('-n', 'team', 'delete', 'ips/public'), 110],
+      [
+        'an edit while the agent is down',
+        async () => {
+          await cluster.agents.get('n2')!.kill();
+          await apply(team(`snatAddresses: ${list(101)}`));
+          await cluster.restartAgent('n2');
+        },
+        101,
+      ],
+      ['gateways of the Subnet', () => apply(spare(), team('', 'spare')), 150],
+      ['gateways of an Egress', () => apply(egress('a', '')), 110],
+      ['snat of an Egress', () => apply(egress('a', 'snat: Disabled'))],
+      ['the podSelector of an Egress', () => apply(egress('a', '').replace('yes', 'never')), 150],
+      ['the priority of a Gateway', () => apply(spare('priority: 1000'), team('', 'spare, edge')), 110],
+      ['the return to an earlier Gateway', () => apply(team(`snatAddresses: ${list(102)}`)), 102],
+      ['the placement of a Gateway', () => apply(gateway(110, 101, 102).replace('n2', 'n1'), team()), 110],
+      [
+        'floatingAddresses: Distributed',
+        async () => {
+          await cluster.kubectl('delete', 'vgw/spare');
+          await apply(gateway(110, 101, 102).replace('{', '{floatingAddresses: Distributed, '), floating(121));
+        },
+        121,
+      ],
+      ['a deleted distributed address', () => cluster.kubectl('-n', 'team', 'delete', 'ips/public'), 110],
+      ['a second distributed address', () => apply(floating(122)), 122],
+      ['floatingAddresses: Centralized', () => apply(gateway(110, 101, 102)), 122],
     ];
     for (const [title, edit, source] of edits)
       it(`follows ${title}`, async () => {
@@ -174,6 +203,23 @@ describe('running traffic', function () {
           await other.stop();
         }
       });
+
+    it("follows egress.mode to a Gateway with a node's address, and back", async () => {
+      await cluster.kubectl(
+        'patch',
+        'vpc/default',
+        '--type=merge',
+        '-p',
+        '{"spec":{"allowedPrivateCidrs":["0.0.0.0/0","::/0"]}}',
+      );
+      await apply(
+        'Gateway node {vpc: default, placement: {preferredNodes: [n2]}, external: {nodeAddress: true}}',
+        small('mtu: 1300, egress: {mode: Centralized, gateways: [node]}'),
+      );
+      await seenAs(Object.values(cluster.bed.node('n2').address));
+      await apply(small());
+      await seenAs(Object.values(cluster.bed.node('n1').address));
+    });
   });
 
   it('follows the target of a floating address, from outside, a pod and a node', async () => {
@@ -251,7 +297,7 @@ describe('running traffic', function () {
     }
   });
 
-  it('reaches a Subnet with a smaller MTU, and the node names pods with an earlier MTU', async () => {
+  it('reaches a Subnet with a smaller MTU', async () => {
     const ports = [{ name: 'udp', protocol: 'UDP', port }];
     await serveUdpSizes(cluster.bed.manifest, pods.small.netns, port);
     await cluster.apply(service('small', 'default', ports), ...endpointSlices('small', 'default', ports, [pods.small]));
@@ -259,20 +305,65 @@ describe('running traffic', function () {
       await eventually(
         `a large datagram arrives at ${address}`,
         20,
-        async () => (await udp(pods.client.from, address, port, 1330)(1)) === '1330',
+        async () => (await udp(pods.client.from, address, port, justAbove(address))(1)) === String(justAbove(address)),
       );
-    // The userspace datapath passes no fragments to a Service, and the client of an IPv6 ClusterIP does not learn the MTU there.
-    for (const address of await get('service/small', '.spec.clusterIP'))
+    // The userspace datapath passes no fragments to a Service. Without our patch, it also damages ICMPv6 errors.
+    for (const address of await get('service/small', isPatched ? '.spec.clusterIPs[*]' : '.spec.clusterIP'))
       await eventually(`the sender knows the MTU of ${address}`, 20, async () => {
         await udp(pods.client.from, address, port, 1330)(0.5);
         return (await pods.client.from('ip', ['route', 'get', address])).stdout.includes('mtu 1300');
       });
-    await apply(small('mtu: 1350'));
-    await eventually('the node names the pod', 30, async () =>
-      (await get('vnode/n1', '.status.conditions[*].message'))
-        .join(' ')
-        .includes('Recreate default/small (1300 instead of 1350)'),
+  });
+
+  it('enters from a VLAN through a Gateway if it is one byte too large', async () => {
+    await apply(
+      `IP default/small-public {subnet: campus, addresses: ${list(141)}, floating: true, target: {kind: Pod, name: small}}`,
     );
+    await serveUdpSizes(cluster.bed.manifest, pods.small.netns, port + 2);
+    for (const address of campus(141))
+      await eventually(`the sender knows the MTU of ${address}`, 20, async () => {
+        await udp(router.from, address, port + 2, justAbove(address))(0.5);
+        return (await router.from('ip', ['route', 'get', address])).stdout.includes('mtu 1296');
+      });
+    await cluster.kubectl('delete', 'ips/small-public');
+  });
+
+  it('leaves through the node from a Subnet with a larger MTU than another', async () => {
+    await serveUdpSizes(cluster.bed.manifest, outside.netns, port + 1);
+    await apply(
+      'Vpc open {allowedPrivateCidrs: [0.0.0.0/0, "::/0"]}',
+      'Subnet narrow {vpc: open, cidrs: [10.83.0.0/24], mtu: 1300}',
+      `Subnet wide {vpc: open, cidrs: [10.82.0.0/24, "fd00:82::/64"], ${selects('wide')}, egress: {mode: Distributed}}`,
+    );
+    await cluster.wait('vsub/wide');
+    const wide = await cluster.runPod('wide', { node: 'n1', labels: { app: 'wide' } });
+    for (const { name, from } of [pods.client, wide])
+      for (const address of [underlayHostAddress.ipv4, underlayHostAddress.ipv6])
+        await eventually(
+          `a large datagram of ${name} arrives at ${address}`,
+          20,
+          async () => (await udp(from, address, port + 1, 1330)(1)) === '1330',
+        );
+  });
+
+  it('passes between older and newer pods of a Subnet whose MTU has changed', async () => {
+    for (const mtu of [1350, 1290]) {
+      await apply(small(`mtu: ${mtu}`));
+      await cluster.wait('vsub/small', `jsonpath={.status.mtu}=${mtu}`);
+      const newer = await cluster.runPod(`mtu-${mtu}`, { node: 'n2', labels: { app: 'small' } });
+      for (const [from, to] of [
+        [newer, pods.small],
+        [pods.small, newer],
+      ] as const) {
+        await serveUdpSizes(cluster.bed.manifest, to.netns, mtu);
+        for (const address of to.addresses)
+          await eventually(
+            `fragments arrive at ${address}`,
+            10,
+            async () => (await udp(from.from, address, mtu, 2000)(1)) === '2000',
+          );
+      }
+    }
   });
 
   it('stays in the cluster if no Service has its address', async () => {

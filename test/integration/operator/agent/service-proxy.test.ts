@@ -26,6 +26,7 @@ describe('the check for stale UDP flows', () => {
       healthy: () => true,
       eligible: () => true,
       reachesOwnPods: () => true,
+      isExternal: () => false,
       log: { ...silentLog, warn },
     });
     const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -162,8 +162,8 @@ udp      17 9 src=fd00::1 dst=fd00::11 sport=40053 dport=53 src=fd00::5 dst=fd00
 
 conntrack v1.4.7 (conntrack-tools): 2 flow entries have been shown.`;
     assert.deepEqual(parseFlows(listed), [
-      { destination: '192.0.2.11', port: '30053', replier: '10.1.0.5' },
-      { destination: 'fd00::11', port: '53', replier: 'fd00::5' },
+      { client: '10.0.0.1', destination: '192.0.2.11', port: '30053', replier: '10.1.0.5', replierPort: '5353' },
+      { client: 'fd00::1', destination: 'fd00::11', port: '53', replier: 'fd00::5', replierPort: '53' },
     ]);
   });
 });

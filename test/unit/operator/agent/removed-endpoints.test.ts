@@ -4,8 +4,13 @@ import { mock } from 'node:test';
 import { RemovedEndpoints } from '../../../../operator/agent/services/removed-endpoints.ts';
 import { silentLog } from '../../../../src/log.ts';
 
-const servedBy = (address: string) =>
-  new Map([['default/statsd', [{ service: { address: '10.96.0.5', port: 8125 }, endpoint: { address, port: 8125 } }]]]);
+const servedBy = (address: string, policy = {}) =>
+  new Map([
+    [
+      'default/statsd',
+      [{ service: { address: '10.96.0.5', port: 8125 }, endpoint: { address, port: 8125 }, ...policy }],
+    ],
+  ]);
 
 describe('UDP flows to a removed endpoint', () => {
   let removed: RemovedEndpoints;
@@ -40,6 +45,15 @@ describe('UDP flows to a removed endpoint', () => {
         flushes.some((second) => second > took && second <= 2 * took + 1),
         `OVN took ${took} s; flushes at ${flushes}`,
       );
+  });
+
+  it('include those that a new traffic policy Local may exclude', async () => {
+    removed.want(servedBy('10.244.0.2'));
+    removed.want(servedBy('10.244.0.2', { isLocal: true }));
+    await runUntil(2);
+    removed.want(servedBy('10.244.0.2'));
+    await runUntil(120);
+    assert.deepEqual(flushes, [1]);
   });
 
   it('are left alone when the endpoint returns', async () => {

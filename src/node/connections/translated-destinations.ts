@@ -1,0 +1,72 @@
+/** The destinations that OVN translates for the pods of each Vpc. It can't add DNAT to a tracked connection, so a flow that began earlier must end. */
+
+import type { Connection } from '../../kernel/connections.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
+import { formatAddress } from '../../net/address.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { servingVpcs } from '../../topology/services/service-vpcs.ts';
+import { addressesOfService, isForwarded } from '../../topology/services/services.ts';
+import { floatingInto } from '../egress/floating-addresses.ts';
+import { addressKey } from './gateway-snat.ts';
+
+/** Stands for the addresses of all nodes. */
+const anyNode = 'node';
+
+const portKey = (vpc: string, address: string, protocol: string, port: number): string =>
+  `${addressKey(vpc, address)} ${protocol.toLowerCase()} ${port}`;
+
+/** Floating addresses and the ports of Services, as keys for {@link lacksTranslation}. */
+export const translatedDestinations: Derivation<Inputs, readonly string[]> = {
+  name: 'translatedDestinations',
+  compute: (world) => [
+    ...world
+      .all('Vpc')
+      .flatMap((vpc) => world.derive(floatingInto, vpc).map(({ address }) => addressKey(vpc, formatAddress(address)))),
+    ...entriesOf(world.derive(ofServices, '')).flatMap(([, keys]) => keys),
+  ],
+};
+
+const ofServices = byService('translatedDestinationsOfServices', (world: World<Inputs>, key) => {
+  const keys = world.derive(ofService, key);
+  return keys.length > 0 ? keys : undefined;
+});
+
+const ofService: Derivation<Inputs, readonly string[]> = {
+  name: 'translatedDestinationsOfService',
+  compute(world, key) {
+    const service = world.get('Service', key);
+    if (!service || !isForwarded(service)) return [];
+    const { clusterIPs, externalIPs } = addressesOfService(world, service);
+    return world.derive(servingVpcs, service.meta.namespace).flatMap((vpc) => {
+      // An attached Vpc drops packets for an unserved ClusterIP before it tracks them.
+      const addresses = [...(world.derive(hasNodePorts, vpc) ? [] : clusterIPs), ...externalIPs, ...service.ingress];
+      return service.ports.flatMap(({ protocol, port, nodePort }) => [
+        ...addresses.map((address) => portKey(vpc, address, protocol, port)),
+        // A node resets a TCP connection to a closed port, which ends its entry.
+        ...(nodePort && protocol === 'UDP' && hasStrictDoors(world, vpc)
+          ? [portKey(vpc, anyNode, protocol, nodePort)]
+          : []),
+      ]);
+    });
+  },
+};
+
+/** Whether a pod's flow goes to one of these destinations without DNAT. An established TCP connection stays with the host that had a Service's address. */
+export function lacksTranslation(
+  connection: Connection,
+  vpc: string,
+  destinations: ReadonlySet<string>,
+  nodeAddresses: ReadonlySet<string>,
+): boolean {
+  const { protocol, original, reply, isConnecting } = connection;
+  if (reply.source !== original.destination) return false;
+  return (
+    destinations.has(addressKey(vpc, original.destination)) ||
+    (nodeAddresses.has(original.destination) && destinations.has(portKey(vpc, anyNode, protocol, original.port))) ||
+    ((protocol !== 'tcp' || isConnecting) &&
+      destinations.has(portKey(vpc, original.destination, protocol, original.port)))
+  );
+}
