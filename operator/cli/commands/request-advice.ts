@@ -1,6 +1,7 @@
 /** Tells the admin in `subnetes status` which requests of memory the cluster has outgrown. */
-import type { Subnet, Vpc } from '../../../src/api/index.ts';
+import type { NetworkConfig, Subnet, Vpc } from '../../../src/api/index.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
+import { ovnVersionIn, withoutDigest } from '../../install/ovn-versions.ts';
 import type { Api } from '../cluster/api.ts';
 import { numberOf } from '../install/resources.ts';
 import { marked } from '../report.ts';
@@ -47,6 +48,7 @@ export interface Requester {
       readonly spec?: {
         readonly containers?: readonly {
           readonly name: string;
+          readonly image?: string;
           readonly resources?: { readonly requests?: { readonly memory?: string } };
         }[];
       };
@@ -55,6 +57,7 @@ export interface Requester {
 }
 
 export interface Census {
+  readonly config?: NetworkConfig | undefined;
   readonly vpcs: readonly Vpc[];
   readonly subnets: readonly Subnet[];
   readonly ipsBySubnet: ReadonlyMap<string, number>;
@@ -95,9 +98,30 @@ function sizesOf({ vpcs, subnets, ipsBySubnet, services }: Census): { readonly a
   return { all: { ...all, balancers }, node: { ...node, balancers } };
 }
 
+/** The estimate assumes that a node has pods in at most this many Subnets. */
+const OWN_SUBNETS = 50;
+/** With the routed shortcut, the share of a Subnet's flows that remains on a node without its pods. */
+const ROUTED_SHARE = 0.25;
+
+function hasRoutedShortcut(workloads: readonly Requester[], { config }: Census): boolean {
+  const containers = workloads.flatMap(({ spec }) => spec?.template?.spec?.containers ?? []);
+  const image = containers.find(({ name }) => name === 'ovn-controller')?.image ?? '';
+  return ovnVersionIn(withoutDigest(image)) === '-26.03' && config?.spec?.routedShortcut !== 'Disabled';
+}
+
+function withRoutedShortcut(size: Size): Size {
+  if (size.subnets <= OWN_SUBNETS) return size;
+  return {
+    ips: size.ips,
+    subnets: OWN_SUBNETS + (size.subnets - OWN_SUBNETS) * ROUTED_SHARE,
+    balancers: (size.balancers * OWN_SUBNETS) / size.subnets,
+  };
+}
+
 /** The containers that probably use more memory than they request. One that requests none is left alone. */
 export function outgrownRequests(workloads: readonly Requester[], census: Census): readonly OutgrownRequest[] {
-  const { all, node } = sizesOf(census);
+  const { all, node: connected } = sizesOf(census);
+  const node = hasRoutedShortcut(workloads, census) ? withRoutedShortcut(connected) : connected;
   return workloads.flatMap(({ metadata, spec }) =>
     (spec?.template?.spec?.containers ?? []).flatMap(({ name, resources }) => {
       const need = needs[`${metadata.name}/${name}`];

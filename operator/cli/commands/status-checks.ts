@@ -45,9 +45,15 @@ const warnings = (texts: readonly (string | undefined)[] = []): readonly string[
 /** Memory requests that are too small for the size of the cluster. */
 const requestsCheck: StatusCheck<{ readonly outgrownRequests?: readonly OutgrownRequest[] }> = {
   kinds: ['Vpc', 'Subnet'],
-  async read({ api, workloads, ipsBySubnet, all }) {
+  async read({ api, config, workloads, ipsBySubnet, all }) {
     const services = (await unlessForbidden(countServices(api))) ?? 0;
-    const outgrown = outgrownRequests(workloads, { vpcs: all('Vpc'), subnets: all('Subnet'), ipsBySubnet, services });
+    const outgrown = outgrownRequests(workloads, {
+      config,
+      vpcs: all('Vpc'),
+      subnets: all('Subnet'),
+      ipsBySubnet,
+      services,
+    });
     return outgrown.length > 0 ? { outgrownRequests: outgrown } : {};
   },
   lines: (fields) => outgrownLines(fields.outgrownRequests ?? []),

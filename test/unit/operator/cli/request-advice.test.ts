@@ -9,7 +9,7 @@ import { refuseWrongResources } from '../../../../operator/cli/install/resources
 import { merged } from '../../../../operator/cli/install/values.ts';
 import { installation } from '../../../../operator/install/objects.ts';
 import type { InstallSettings } from '../../../../operator/install/settings.ts';
-import type { Subnet, Vpc } from '../../../../src/api/index.ts';
+import type { NetworkConfig, Subnet, Vpc } from '../../../../src/api/index.ts';
 
 /** 33 pods and 3 Services for each Subnet. */
 function census(pods: number, vpcOf: (subnet: number) => string = () => 'default'): Census {
@@ -40,6 +40,15 @@ describe('the advice on requests', () => {
       setting.split('.').reduceRight<unknown>((value, key) => ({ [key]: value }), `${advisedMiB / 1000}Gi`),
     );
     assert.deepEqual(adviceFor(census(20_000), ...(cures as InstallSettings[])), []);
+  });
+
+  it('expects less on a node only if its OVN has the routed shortcut', () => {
+    const estimate = (version: '25.03' | '26.03', spec = {}) =>
+      adviceFor({ ...census(10_000), config: { spec } as NetworkConfig }, { ovn: { version } }).find(({ setting }) =>
+        setting.startsWith('ovn.resources.controller'),
+      )!.estimatedMiB;
+    assert.ok(estimate('26.03') < estimate('25.03') / 2);
+    assert.equal(estimate('26.03', { routedShortcut: 'Disabled' }), estimate('25.03'));
   });
 
   it("does not charge a node for other nodes' private Vpcs", () => {
