@@ -138,10 +138,12 @@ export class Crowd {
       );
     await copyPods(this.#bed.kube.server, nodeOf(0), copies);
     const ports = this.#ports + copies.length;
-    // To save time, ovn-northd sees all rows at once, and the controller hardly sees their ports while they are down.
+    // To save time, ovn-northd sees most rows at once, and the controller hardly sees their ports while they are down.
     const northd = this.#bed.central.daemon('ovn-northd');
-    northd.signal('SIGSTOP');
     await this.#startController();
+    // A new leader inserts no row until ovn-northd has answered it once.
+    await this.#untilPorts(ports - copies.length + 1);
+    northd.signal('SIGSTOP');
     await this.#untilPorts(ports);
     await this.controller.stop();
     northd.signal('SIGCONT');
