@@ -43,5 +43,5 @@ function serviceNote(world: World<Inputs>, key: string): string | undefined {
     isOnGateway(world, service)
   )
     return undefined;
-  return 'The NodePorts do not answer, because the pods are in a private Vpc. List the Service in exposedServices of the Vpc or VpcClaim.';
+  return 'The NodePorts do not answer, because the pods are in a private Vpc. List the Service in exposedServices of the Vpc, or of a VpcClaim whose VpcClass grants exposedServices.';
 }

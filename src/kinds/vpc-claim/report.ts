@@ -18,7 +18,7 @@ import { awaitedPeer, boundPeers } from '../../topology/self-service/consent.ts'
 import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts';
 import { claimRefusal } from '../../topology/self-service/grants.ts';
 import { holdingsOf, isClaimUsed, remainingParts } from '../../topology/self-service/holdings.ts';
-import { classFinding, nameTaken } from '../../topology/self-service/requests.ts';
+import { classFinding, nameTaken, withdrawnFeature } from '../../topology/self-service/requests.ts';
 import { offerFinding } from '../../topology/services/offered-services.ts';
 import type { Report } from '../kind.ts';
 import { inUse } from '../programmed.ts';
@@ -48,10 +48,11 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   const state = claim.meta.deleting
     ? ending(world, claim)
     : (misplaced ?? partsVerdict(world, key) ?? ready(world, claim));
+  const reference = claim.meta.deleting ? undefined : (classFinding(world, claim) ?? withdrawnFeature(world, claim));
   return {
     verdicts: {
       Accepted: verdict('Accepted', refusal),
-      ResolvedRefs: verdict('ResolvedRefs', claim.meta.deleting ? undefined : classFinding(world, claim)),
+      ResolvedRefs: verdict('ResolvedRefs', reference),
       Programmed: claim.granted
         ? trueFor(refusal ? 'Held' : 'Programmed')
         : { status: 'False', reason: 'Withheld', message: 'Nothing is granted.' },

@@ -113,6 +113,12 @@ function nameFinding(world: World<Inputs>, { meta }: Claim, entries: readonly Vp
   return taken && nameTaken(...taken);
 }
 
+/** What a granted claim uses, although its class has stopped offering it. */
+export function withdrawnFeature(world: World<Inputs>, claim: Claim): Finding | undefined {
+  const vpcClass = claim.granted && !isUndecided(claim) ? world.get('VpcClass', claim.granted.class) : undefined;
+  return vpcClass && featureFinding(claim, vpcClass, subnetEntries(claim.spec, vpcClass.spec));
+}
+
 function featureFinding(
   { spec }: Claim,
   { meta, spec: offer }: Inputs['VpcClass'],

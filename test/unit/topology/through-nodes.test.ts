@@ -147,6 +147,10 @@ describe('a private Vpc through the nodes', () => {
     const served = granted.apply(web('shop'));
     assert.match(served.says('VpcClaim/shop/main'), /^Ready/);
     assert.deepEqual(served.status('VpcClaim/shop/main').addresses, ['172.30.0.11', 'fd30::11']);
+    assert.match(
+      served.apply(vpcClass('')).says('VpcClaim/shop/main'),
+      /^RefNotPermitted: VpcClass cloud does not grant exposedServices/,
+    );
   });
 
   it('is announced before an upgrade if an earlier release refused its Subnet', () => {
