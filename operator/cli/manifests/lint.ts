@@ -75,7 +75,9 @@ function summary(manifests: readonly NamedManifest[], findings: readonly LintFin
   if (findings.length === 0) return marked('ok', `${checked}: no mistakes found`);
   const files = manifests.filter(({ file }) => file !== '-');
   const fixable = files.flatMap(({ documents }) => documents.flatMap(corrections)).length;
-  const cure = fixable === 0 ? '' : ` "subnetes lint --fix" corrects ${fixable === 1 ? 'one' : fixable} of them.`;
+  const limit = files.some(({ isBuilt }) => isBuilt) ? ', but not a value that a variable or a JSON patch sets' : '';
+  const cure =
+    fixable === 0 ? '' : ` "subnetes lint --fix" corrects ${fixable === 1 ? 'one' : fixable} of them${limit}.`;
   return `${checked}: ${count('error')}, ${count('warning')}.${cure}`;
 }
 

@@ -158,7 +158,7 @@ function tellUnused(roots: readonly string[], inputs: readonly Input[], found: r
   const all = new Set(roots.flatMap((root) => manifestsBelow(root)).map((file) => dirname(file)));
   const unused = [...all].filter((folder) => !used.has(resolve(folder)) && !isComponent(folder)).concat(files);
   if (unused.length > 0)
-    progress('warning', `no kustomization deploys ${some(unused)}: name such a folder if it should be read`);
+    progress('warning', `no kustomization deploys ${some(unused)}: pass such a path as an argument to read it`);
 }
 
 /** Says which objects get a namespace that the user has not named. */
