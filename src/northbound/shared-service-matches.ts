@@ -3,15 +3,18 @@
 import { defaultName } from '../api/index.ts';
 import { type PodSetFacts, podSetKey } from '../model/policies/pod-sets.ts';
 import { serviceLinkName } from '../model/port-names.ts';
-import type { Family } from '../net/address.ts';
+import { type Family, parseAddress } from '../net/address.ts';
+import { networkOfOne, overlaps, parseCidr, without } from '../net/cidr.ts';
+import { clientAliasRanges } from '../net/internal-ranges.ts';
 import { cableOf } from '../net/link-addresses.ts';
-import { sharingVpcs } from '../topology/addressing/service-links.ts';
+import { sharesServices, sharingVpcs } from '../topology/addressing/service-links.ts';
 import { nodeLinkNumber } from '../topology/claims/node-link-numbers.ts';
+import { hasAny } from '../topology/policies/node-blocks.ts';
 import { isOn, setsOfPod } from '../topology/policies/pod-set-members.ts';
 import { relaysOf } from '../topology/services/relay-ports.ts';
 import { clientsOfVpc } from '../topology/services/shared-services.ts';
 import { concerns } from './cluster-service-matches.ts';
-import type { PolicyView, Traffic, TrafficMatch } from './policy-view.ts';
+import type { MatchPeer, PolicyView, Traffic, TrafficMatch } from './policy-view.ts';
 import { ipOf } from './rows.ts';
 
 /**
@@ -46,4 +49,23 @@ export function clientAliases({ world, vpc }: PolicyView, set: PodSetFacts, fami
   return clients
     .filter(({ pod }) => world.derive(setsOfPod, pod).some((each) => each.set === key && isOn(each)))
     .map(({ alias }) => alias);
+}
+
+/**
+ * For an ingress rule: an ipBlock without the aliases of the clients whose own addresses it excepts. A client's own address never admits
+ * the client, because the tenant's pods may have the same range.
+ */
+export function withoutExceptedClients({ world, vpc }: PolicyView, peer: MatchPeer, family: Family): MatchPeer {
+  if ('set' in peer || !peer.except?.length || !world.derive(sharesServices, vpc)) return peer;
+  const { networks, except } = peer;
+  const aliasRange = parseCidr(clientAliasRanges[family])!;
+  if (!networks.some((network) => overlaps(network, aliasRange))) return peer;
+  // The result lists the admitted clients, so that a new client is blocked until the ACL has been updated.
+  const admitted = world
+    .derive(clientsOfVpc, vpc)
+    .filter((client) => client.family === family && !hasAny(except, [parseAddress(client.address)!]))
+    .map(({ alias }) => parseAddress(alias)!)
+    .filter((alias) => hasAny(networks, [alias]));
+  const others = networks.flatMap((network) => without(network, [aliasRange]));
+  return { ...peer, networks: [...others, ...admitted.map(networkOfOne)] };
 }

@@ -119,6 +119,20 @@ describe('private Vpcs through the nodes, with other features', function () {
     await cluster.kubectl('-n', 'red', 'delete', 'networkpolicy', 'proxy');
   });
 
+  it("block the client of a shared Service if an ipBlock excepts the client's own address", async () => {
+    const { client, red } = scene;
+    const excepted = await cluster.runPod('excepted', { node: 'n1', namespace: 'ingress' });
+    await untilAnswers(excepted.from, red.clusterIPs, ports.name, 'red');
+    const from = [
+      { ipBlock: { cidr: '0.0.0.0/0', except: [`${excepted.ipv4}/32`] } },
+      { ipBlock: { cidr: '::/0', except: [`${excepted.ipv6}/128`] } },
+    ];
+    await cluster.apply(networkPolicy('red', 'others', { podSelector: {}, ingress: [{ from }] }));
+    for (const address of red.clusterIPs)
+      await untilBlocked(address, 30, tcp(excepted.from, address, ports.name), tcp(client.from, address, ports.name));
+    await cluster.kubectl('-n', 'red', 'delete', 'networkpolicy', 'others');
+  });
+
   it("apply the client's egress policies to the endpoints of shared Services", async () => {
     const { client, red, blue } = scene;
     const egress = [{ to: [namespaceNamed('red')], ports: [{ port: ports.name }] }];
