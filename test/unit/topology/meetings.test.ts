@@ -87,7 +87,7 @@ describe('a pod that serves a Service of a Gateway', () => {
       );
   };
 
-  it('still sees the clients of its other ports, protocols and families', () => assert.deepEqual(hidden(), ['ipv4 1']));
+  it('sees the clients of all its host ports, also at the port of that Service', () => assert.deepEqual(hidden(), []));
 });
 
 describe('the Subnet of a pod', () => {
