@@ -63,10 +63,11 @@ export function lacksTranslation(
 ): boolean {
   const { protocol, original, reply, isConnecting } = connection;
   if (reply.source !== original.destination) return false;
-  return (
-    destinations.has(addressKey(vpc, original.destination)) ||
-    (nodeAddresses.has(original.destination) && destinations.has(portKey(vpc, anyNode, protocol, original.port))) ||
-    ((protocol !== 'tcp' || isConnecting) &&
-      destinations.has(portKey(vpc, original.destination, protocol, original.port)))
-  );
+  if (destinations.has(addressKey(vpc, original.destination))) return true;
+  const isServicePort = (address: string, port: number): boolean =>
+    destinations.has(portKey(vpc, nodeAddresses.has(address) ? anyNode : address, protocol, port)) ||
+    destinations.has(portKey(vpc, address, protocol, port));
+  if (protocol === 'tcp') return isConnecting && isServicePort(original.destination, original.port);
+  // A reply that arrives just after the deletion creates the entry again, in the opposite direction.
+  return isServicePort(original.destination, original.port) || isServicePort(original.source, original.sourcePort);
 }

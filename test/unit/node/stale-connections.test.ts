@@ -9,6 +9,7 @@ import {
   hasLostAddress,
 } from '../../../src/node/connections/gateway-snat.ts';
 import { isOutdated, rangesOf } from '../../../src/node/connections/stale-snat.ts';
+import { lacksTranslation } from '../../../src/node/connections/translated-destinations.ts';
 import { seed } from '../../support/fuzz/seed.ts';
 
 const line = (source: string, destination: string, seen: string, protocol = 'udp') =>
@@ -60,6 +61,16 @@ describe('tracked connections', () => {
 
   it('stay if the status of their pod names no Egress yet, as after an upgrade', () => {
     assert.ok(!isOutdated(flow(pod, partner, second), before, [before]));
+  });
+
+  it('lack the DNAT of a new Service in either direction, but only in its Vpc and not once established', () => {
+    const lacks = (connection: ReturnType<typeof flow>, key: string) =>
+      lacksTranslation(connection, 'red', new Set([key]), new Set([first]));
+    assert.ok(lacks(flow(pod, partner, pod), `red ${partner} udp 53`));
+    assert.ok(lacks(flow(first, pod, first), 'red node udp 700'));
+    assert.ok(!lacks(flow(pod, partner, pod), 'red node udp 53'));
+    assert.ok(!lacks(flow(pod, partner, pod), `blue ${partner} udp 53`));
+    assert.ok(!lacks(flow(pod, partner, pod, 'tcp'), `red ${partner} tcp 53`));
   });
 
   it('stay while OVN keeps an earlier spec', () => {
