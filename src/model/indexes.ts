@@ -37,6 +37,8 @@ export const podsOfNamespace = indexName('Pod by namespace');
 export const addressedPodsOfNode = indexName('Pod with an address by node');
 /** Pods by the virtual machine that they run, `namespace/name`. */
 export const podsOfMachine = indexName('Pod by virtual machine');
+/** Pods that KubeVirt created for a live migration and that have not ended, by namespace. */
+export const migrationPodsOfNamespace = indexName('Pod of a migration by namespace');
 /** The IPs of a virtual machine's interfaces, by `namespace/name` of the machine. */
 export const ipsOfMachine = indexName('IP by virtual machine');
 /** The IPs of virtual machines that migrate, according to their status, by Subnet. */
@@ -195,6 +197,12 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'Pod',
     values: ({ meta, virtualMachine }: Inputs['Pod']) =>
       virtualMachine ? [`${meta.namespace}/${virtualMachine.name}`] : [],
+  },
+  {
+    name: migrationPodsOfNamespace,
+    kind: 'Pod',
+    values: ({ meta, terminal, virtualMachine }: Inputs['Pod']) =>
+      virtualMachine?.incoming && !terminal ? [meta.namespace] : [],
   },
   {
     name: restoredIPs,

@@ -1,4 +1,4 @@
-/** Writes the EndpointSlices of Services that lead to additional interfaces, and deletes those that are no longer wanted. */
+/** Writes the EndpointSlices of Services that lead to additional interfaces or to migrating machines, and deletes those that are no longer wanted. */
 import type { Inputs } from '../../../src/model/facts.ts';
 import type { World } from '../../../src/store/store.ts';
 import { isWritten, type OwnSlice, slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';

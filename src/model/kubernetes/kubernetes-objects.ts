@@ -32,6 +32,10 @@ export interface Probe {
   readonly httpGet?: ProbeTarget;
   readonly tcpSocket?: ProbeTarget;
   readonly grpc?: ProbeTarget;
+  readonly initialDelaySeconds?: number;
+  readonly periodSeconds?: number;
+  readonly successThreshold?: number;
+  readonly failureThreshold?: number;
 }
 
 /** Whether a resource is of a device plugin: its name has a domain, unlike `cpu`. */

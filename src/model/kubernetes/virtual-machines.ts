@@ -16,6 +16,8 @@ export interface VirtualMachineReference {
   readonly incoming?: true;
   /** Of an incoming pod: KubeVirt has seen the guest run in it. */
   readonly arrived?: true;
+  /** Of a pod in which the guest has arrived: the seconds within which the pod becomes ready if the guest is healthy. */
+  readonly readyWithin?: number;
   /** The container of the guest has exited. A sidecar can keep the pod running for ever. */
   readonly exited?: true;
   /** What the guest learns by DHCP. */
@@ -46,6 +48,19 @@ const dnsOf = ({ spec: { hostname, subdomain, dnsPolicy, dnsConfig } = {} }: Cor
 const hasGuestExited = ({ status }: CoreObject): boolean =>
   status?.containerStatuses?.some(({ name, state }) => name === guestContainer && state?.terminated) === true;
 
+/** Time for KubeVirt to set the pod's readiness gate, and for the kubelet to report it. */
+const READINESS_GATE_SECONDS = 30;
+
+/** The defaults are those of Kubernetes. */
+function secondsUntilReady({ spec }: CoreObject): number {
+  const probes = (spec?.containers ?? []).flatMap(({ readinessProbe }) => readinessProbe ?? []);
+  const seconds = probes.map(
+    ({ initialDelaySeconds = 0, periodSeconds = 10, successThreshold = 1, failureThreshold = 3 }) =>
+      initialDelaySeconds + periodSeconds * Math.max(successThreshold, failureThreshold),
+  );
+  return Math.max(READINESS_GATE_SECONDS, ...seconds);
+}
+
 /** The machine that a pod runs, by the pod's controller: templates can carry any label. */
 export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | undefined {
   const instance = instanceOf(pod);
@@ -59,7 +74,7 @@ export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | und
     uid: instance.uid,
     dns: dnsOf(pod),
     ...(isIncoming ? { incoming: true } : {}),
-    ...(isIncoming && runsGuest ? { arrived: true } : {}),
+    ...(isIncoming && runsGuest ? { arrived: true, readyWithin: secondsUntilReady(pod) } : {}),
     ...(hasGuestExited(pod) ? { exited: true } : {}),
   };
 }

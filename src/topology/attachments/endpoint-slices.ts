@@ -1,10 +1,12 @@
 /**
  * Services that lead to an additional interface (`NetworkAttachment.spec.services`). Kubernetes knows only eth0, so the controller writes their
  * EndpointSlices. Everything that reads slices then agrees: load balancers, agents, cluster DNS and ingress controllers.
+ * A Service with a selector gets such a slice only while one of its virtual machines migrates.
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import { attachmentsOfService, claimedAddresses, podsOfMachine } from '../../model/indexes.ts';
+import { attachmentsOfService, claimedAddresses } from '../../model/indexes.ts';
 import {
+  type EndpointSliceFacts,
   endpointSliceFacts,
   ownSliceLabels,
   type PodFacts,
@@ -18,6 +20,7 @@ import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { presentPodKey } from '../addressing/ip.ts';
+import { inheritsReadiness, migratingEndpoints } from '../addressing/migrating-endpoints.ts';
 import { podsOfAttachment } from './attachments.ts';
 
 /** The API server refuses a slice with more. */
@@ -75,25 +78,48 @@ export const slicesToWrite: Derivation<Inputs, readonly OwnSlice[]> = {
   name: 'slicesToWrite',
   compute(world, key) {
     const attachments = world.list(attachmentsOfService, key);
-    const service = attachments.length === 0 ? undefined : world.get('Service', key);
-    if (!service || service.meta.deleting || obstacleOf(service, service.meta.namespace, service.meta.name)) return [];
+    const service = world.get('Service', key);
+    if (!service || service.meta.deleting) return [];
+    if (service.hasSelector) return migratingEndpoints(world, key).map((slice) => readyCopyOf(service, slice));
+    if (attachments.length === 0 || obstacleOf(service, service.meta.namespace, service.meta.name)) return [];
     const interfaces = attachments
       .flatMap((each) => world.derive(podsOfAttachment, each).ips)
       .map((each) => world.get('IP', each)!)
       .flatMap((ip) => {
         const pod = world.get('Pod', presentPodKey(world, ip));
-        return pod ? [{ ip, pod: withMachineReadiness(world, pod) }] : [];
+        return pod ? [{ ip, pod: { ...pod, ready: pod.ready || inheritsReadiness(world, key, ip) } }] : [];
       });
     return service.families.flatMap((family) => slicesOf(service, family, interfaces));
   },
 };
 
-/** KubeVirt lets a migrated machine's new pod become ready a moment after the move. Until then, the readiness of its old pod counts. */
-function withMachineReadiness(world: World<Inputs>, pod: PodFacts): PodFacts {
-  const { meta, virtualMachine } = pod;
-  if (pod.ready || !virtualMachine?.incoming) return pod;
-  const pods = world.list(podsOfMachine, `${meta.namespace}/${virtualMachine.name}`);
-  return { ...pod, ready: pods.some((key) => world.get('Pod', key)?.ready) };
+/** @param identity what tells this slice from the Service's other slices */
+const metadataOf = (
+  { meta: { name, namespace, uid } }: ServiceFacts,
+  ...identity: readonly string[]
+): OwnSlice['metadata'] => ({
+  name: `${name}-${nameHash(uid, ...identity)}`,
+  namespace,
+  labels: ownSliceLabels(name),
+  ownerReferences: [{ apiVersion: 'v1', kind: 'Service', name, uid, controller: true }],
+});
+
+/** The copy keeps the hints, because one endpoint without hints turns topology-aware routing off for the whole Service. */
+function readyCopyOf(service: ServiceFacts, { meta, family, ports, endpoints }: EndpointSliceFacts): OwnSlice {
+  const named = (names: readonly string[] = []) => names.map((name) => ({ name }));
+  return {
+    metadata: metadataOf(service, meta.name),
+    addressType: family === 'ipv6' ? 'IPv6' : 'IPv4',
+    ports,
+    endpoints: endpoints.map(({ address, node, hostname, pod, forNodes, forZones }) => ({
+      addresses: [address],
+      conditions: { ready: true, serving: true, terminating: false },
+      ...(node && { nodeName: node }),
+      ...(hostname && { hostname }),
+      ...(pod && { targetRef: { kind: 'Pod', ...pod } }),
+      ...((forNodes ?? forZones) && { hints: { forNodes: named(forNodes), forZones: named(forZones) } }),
+    })),
+  };
 }
 
 /** All endpoints of a slice have the same ports, and pods may give one name different numbers. */
@@ -102,7 +128,6 @@ function slicesOf(
   addressType: 'IPv4' | 'IPv6',
   interfaces: readonly { readonly ip: IPFacts; readonly pod: PodFacts }[],
 ): readonly OwnSlice[] {
-  const { name, namespace, uid } = service.meta;
   const groups = new Map<string, { readonly ports: SlicePorts; readonly endpoints: SliceEndpoint[] }>();
   for (const { ip, pod } of interfaces) {
     const address = claimedAddresses(ip).find((each) => familyOf(each) === addressType.toLowerCase());
@@ -114,12 +139,7 @@ function slicesOf(
   }
   return [...groups].flatMap(([group, { ports, endpoints }]) =>
     Array.from({ length: Math.ceil(endpoints.length / mostEndpoints) }, (_, index) => ({
-      metadata: {
-        name: `${name}-${nameHash(uid, addressType, group, String(index))}`,
-        namespace,
-        labels: ownSliceLabels(name),
-        ownerReferences: [{ apiVersion: 'v1', kind: 'Service', name, uid, controller: true }],
-      },
+      metadata: metadataOf(service, addressType, group, String(index)),
       addressType,
       ports,
       endpoints: endpoints.slice(index * mostEndpoints, (index + 1) * mostEndpoints),

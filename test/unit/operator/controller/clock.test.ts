@@ -76,6 +76,19 @@ describe('the clock', () => {
     clock.stop();
   });
 
+  it("ends the wait for a migrated machine's pod after its time, or for good when the pod is ready", () => {
+    const { clock, facts, time } = setUp();
+    const isOver = (name: string, ready: boolean) => {
+      clock.putPod(name, { meta: { uid: name }, ready, virtualMachine: { readyWithin: 30 } } as Inputs['Pod']);
+      return facts.get(`Pod ${name}`)?.expired;
+    };
+    assert.deepEqual([isOver('a', false), isOver('a', true), isOver('a', false)], [false, true, true]);
+    assert.equal(isOver('b', false), false);
+    time.up += 30_000;
+    assert.equal(isOver('b', false), true);
+    clock.stop();
+  });
+
   it('waits longer than a timer can', () => {
     const { clock, facts } = setUp();
     clock.put('t/s', session(604_800, '2026-02-01T00:00:00Z'));
