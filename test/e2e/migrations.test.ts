@@ -9,6 +9,7 @@ import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../sup
 import { assertBlocked, tcp } from '../support/packets/blocked.ts';
 import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { connectIdle, serveIdle, wakeClients } from '../support/packets/idle-connections.ts';
+import { BURST, countBursts, limitAndMirror } from '../support/packets/limited-burst.ts';
 import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 import { VirtualMachine } from '../support/packets/virtual-machine.ts';
 
@@ -50,6 +51,7 @@ describe('a live migration', function () {
       let guest: VirtualMachine;
       let client: RunningPod;
       let target: RunningPod;
+      let sink: RunningPod;
 
       async function launch(name: string, node: string, from?: string): Promise<RunningPod> {
         const options = { namespace, node, from, machine: 'db', instance: 'first', probePort: ports.probed };
@@ -117,6 +119,8 @@ describe('a live migration', function () {
         );
         await cluster.wait('ips.subnetes.io/db', 'condition=Programmed', 30, '-n', namespace);
         client = await cluster.runPod('client', { namespace, node: 'n1' });
+        sink = await cluster.runPod('sink', { namespace, node: 'n1' });
+        await cluster.apply(...limitAndMirror(namespace));
         guest = await VirtualMachine.create(manifest, `db${net}`, mac);
         await guest.connect((await launch('db-1', 'n1')).netns);
         await guest.configure([`${addresses[0]}/24`, `${addresses[1]}/64`], [`10.${net}.0.1`, `fd00:${net}::1`]);
@@ -148,6 +152,16 @@ describe('a live migration', function () {
         await untilCopied('n2');
         await guest.moveSilently(target.netns);
         for (const talk of talks) await talk.goesOn();
+      });
+
+      it('limits and mirrors the guest on the new node before KubeVirt has reported the move', async () => {
+        const seenIn = ({ netns }: RunningPod) => countBursts(cluster.bed.manifest, guest.from, client.ipv4!, netns);
+        const { free, limited } = await seenIn(client);
+        assert.ok(free === BURST && limited < BURST, `${free} free and ${limited} limited datagrams of ${BURST}`);
+        assert.equal((await seenIn(sink)).free, BURST);
+      });
+
+      it('binds the IP to the new pod when KubeVirt reports the move', async () => {
         await reportArrival(cluster, target);
         await isOnlyIn('db-2');
         for (const talk of talks) await talk.goesOn();

@@ -13,6 +13,8 @@ import { bytesOf, type SocketAddress, type TrackedConnection } from './entries.t
 const etherType = Buffer.from('88b5', 'hex');
 const ethernetHeader = Buffer.concat([Buffer.from('0a5b000000020a5b00000001', 'hex'), etherType]);
 const VERSION = 1;
+/** Stands in the place of the version in an {@link arrivalFrame}. */
+const ARRIVAL = 0x8001;
 const NAME_AT = ethernetHeader.length + 4;
 const CONTROLLER_ID = 0x5376;
 
@@ -38,6 +40,10 @@ export function transferFrames({ port, connections }: Transfer): readonly Buffer
   }
   return frames;
 }
+
+/** Tells the old node that the guest of a port runs on the new node. It has no records. */
+export const arrivalFrame = (port: string): Buffer =>
+  Buffer.concat([ethernetHeader, halves(ARRIVAL, Buffer.byteLength(port)), Buffer.from(port)]);
 
 function recordOf({ client, destination, server, mark, labels }: TrackedConnection): Buffer {
   const sockets = [client, destination, server].flatMap(({ address, port }) => [

@@ -1,7 +1,7 @@
 /** The ports of this node from which or to which a virtual machine migrates. */
 import { claimedAddresses } from '../../model/indexes.ts';
 import type { World } from '../../store/store.ts';
-import { type AgentInputs, local } from '../facts.ts';
+import { type AgentInputs, local, type SandboxFacts } from '../facts.ts';
 import { ipBehindSandbox } from './sandbox-ip.ts';
 
 export interface MigratingPort {
@@ -14,18 +14,26 @@ export interface MigratingPort {
   /** The port's conntrack zone on this node. */
   readonly zone: number;
   readonly addresses: readonly string[];
+  readonly sandbox: Pick<SandboxFacts, 'netns' | 'ifname' | 'hostInterface' | 'mac'>;
 }
 
 export function migratingPorts(world: World<AgentInputs>): readonly MigratingPort[] {
   return world.all('Sandbox').flatMap((key) => {
     const ip = ipBehindSandbox(world, key);
     if (!ip?.bound || ip.movingToNode === undefined || ip.movingToNode === ip.bound.node) return [];
-    const { port, pod } = world.get('Sandbox', key)!;
+    const { port, pod, netns, ifname, hostInterface, mac } = world.get('Sandbox', key)!;
     const zone = world.get('Zones', local)?.byPort.get(port);
     const isSource = pod.name === ip.pod;
     if (zone === undefined || (!isSource && pod.name !== ip.movingTo)) return [];
     return [
-      { port, isSource, peer: isSource ? ip.movingToNode : ip.bound.node, zone, addresses: claimedAddresses(ip) },
+      {
+        port,
+        isSource,
+        peer: isSource ? ip.movingToNode : ip.bound.node,
+        zone,
+        addresses: claimedAddresses(ip),
+        sandbox: { netns, ifname, hostInterface, mac },
+      },
     ];
   });
 }

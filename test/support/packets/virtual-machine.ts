@@ -72,6 +72,21 @@ export class VirtualMachine {
     await run('ip', ['-n', pod, '-batch', '-'], { input: `${lines.join('\n')}\n` });
   }
 
+  /** The same for the binding masquerade with one listed port. The pod keeps its addresses, and the guest is 10.0.2.2 behind 10.0.2.1. */
+  static async prepareMasquerade(pod: string, port: number): Promise<void> {
+    const lines = [
+      'ip link add k6t-eth0 address 02:00:00:00:00:00 up type bridge',
+      'ip address add 10.0.2.1/24 dev k6t-eth0',
+      'sysctl -q net.ipv4.ip_forward=1',
+      'nft -f -',
+    ];
+    const input = `table ip nat {
+      chain prerouting { type nat hook prerouting priority -100; iifname eth0 tcp dport ${port} dnat to 10.0.2.2; }
+      chain postrouting { type nat hook postrouting priority 100; ip saddr 10.0.2.2 masquerade; }
+    }\n`;
+    await run('sh', ['-ec', lines.join('\n')], { netns: pod, input });
+  }
+
   /** Connects the machine in a prepared pod; it has its addresses at once if it had them before. */
   async connect(pod: string): Promise<void> {
     const lines = [

@@ -1,0 +1,101 @@
+/**
+ * Opens the port of a migrated virtual machine when the guest has arrived. OVN waits for QEMU's RARP, which does not leave the pod with the bindings
+ * masquerade and passt. Without the agent's RARP, the port would stay blocked until KubeVirt has reported the move.
+ */
+import { readFile } from 'node:fs/promises';
+import { arrivalFrame, sendThrough } from '../../../src/kernel/conntrack/transfer.ts';
+import { announcement } from '../../../src/kernel/migration-flows.ts';
+import { hasConnections, hasRemoteConnection, runsPasst } from '../../../src/kernel/pod-sockets.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import type { MigratingPort } from '../../../src/node/pods/migrating-ports.ts';
+import { exchange } from '../host/bridge-socket.ts';
+import { runCommand } from '../host/command.ts';
+import { NetlinkMonitor } from '../host/netlink-monitor.ts';
+import { reachable } from '../host/pod-netns.ts';
+import type { Core } from '../task.ts';
+import { PeerChannel, TIMEOUT_MS } from './peer-channel.ts';
+import { Rounds } from './rounds.ts';
+
+/** A line of `bridge monitor fdb` for a MAC that was learned behind KubeVirt's tap device. The device's own MAC is `permanent`. */
+const learnedFromGuest = /^[\da-f:]{17} dev tap0 master \S+\s*$/;
+
+/** The kernel sends no event for a new socket. */
+const POLL_MS = 50;
+/** The announcement is repeated, because a frame can be lost. */
+const REPEAT_MS = 500;
+
+export function awaitGuest(core: Core, { port, peer, addresses, sandbox }: MigratingPort): { stop(): Promise<void> } {
+  const { database, log } = core;
+  const rounds = new Rounds((error) => log.warn('cannot announce a migrated machine', { port, error }));
+  const channel = new PeerChannel(core, peer);
+  let hasArrived = false;
+  let tunnel: number | undefined;
+
+  /** A missing tunnel does not hold up the RARP. */
+  async function announce(): Promise<void> {
+    const number = Number(database.interfaceRow(sandbox.hostInterface)?.ofport);
+    if (!(number > 0)) return;
+    const toOldNode = tunnel === undefined ? [] : [sendThrough(tunnel, arrivalFrame(port))];
+    await exchange(integrationBridge, Buffer.concat([...toOldNode, announcement(number, sandbox.mac)]), TIMEOUT_MS);
+  }
+
+  function arrive(): void {
+    if (hasArrived) return;
+    hasArrived = true;
+    void rounds.repeat(REPEAT_MS, announce);
+  }
+
+  const monitor = new NetlinkMonitor({
+    command: ['nsenter', `--net=${reachable(sandbox.netns)}`, 'bridge', 'monitor', 'fdb'],
+    subject: `the arrival of the guest at port ${port}`,
+    protocol: 0,
+    log,
+    onChange(line) {
+      if (learnedFromGuest.test(line)) arrive();
+    },
+  });
+  void monitor.startSupervised();
+  void rounds.repeat(REPEAT_MS, async () => {
+    tunnel = await channel.tunnel();
+  });
+  void rounds.repeat(POLL_MS, async () => {
+    if (!hasArrived && monitor.pid !== undefined && (await hasRestoredConnection(monitor.pid, addresses))) arrive();
+  });
+  const hurried = hurryNeighbourDiscovery(sandbox).catch(rounds.warn);
+  return {
+    async stop() {
+      rounds.stop();
+      await monitor.stop();
+      const restore = await hurried;
+      // The pod of a failed migration may be gone.
+      await restore?.().catch(() => undefined);
+    },
+  };
+}
+
+/**
+ * Whether passt has restored a TCP connection of the guest, which it does just before the guest resumes. No handshake can succeed through a blocked port.
+ * @param pid a process in the pod's network namespace
+ */
+async function hasRestoredConnection(pid: number, addresses: readonly string[]): Promise<boolean> {
+  // The process may have ended, and the kernel may lack IPv6.
+  const read = (name: string): Promise<string> => readFile(`/proc/${pid}/net/${name}`, 'utf8').catch(() => '');
+  // Listing TCP sockets searches the table of the whole node, so it comes last.
+  if (!hasConnections(await read('snmp')) || !runsPasst(await read('unix'))) return false;
+  return hasRemoteConnection(await read('tcp'), addresses) || hasRemoteConnection(await read('tcp6'), addresses);
+}
+
+/**
+ * The pod's first ARP request or neighbour solicitation meets a port that is still blocked, and Linux would repeat it only after a second.
+ * @returns a function that restores the pod's settings
+ */
+async function hurryNeighbourDiscovery({ netns, ifname }: MigratingPort['sandbox']): Promise<() => Promise<unknown>> {
+  const sysctl = (args: readonly string[]) =>
+    runCommand('nsenter', [`--net=${reachable(netns)}`, 'sysctl', '-e', ...args]);
+  const wanted = ['ipv4', 'ipv6'].flatMap((family) =>
+    ['retrans_time_ms=100', 'mcast_solicit=30'].map((setting) => `net.${family}.neigh.${ifname}.${setting}`),
+  );
+  const before = await sysctl(wanted.map((setting) => setting.split('=')[0]!));
+  await sysctl(['-w', ...wanted]);
+  return () => sysctl(['-w', ...before.trim().replaceAll(' ', '').split('\n')]);
+}

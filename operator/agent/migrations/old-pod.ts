@@ -1,0 +1,60 @@
+/**
+ * Keeps the pod that a virtual machine leaves from answering in the guest's place. With the bindings masquerade and passt, that pod's kernel has the
+ * machine's addresses, and gets a copy of each packet until KubeVirt has reported the move.
+ */
+import { arrivalFrame } from '../../../src/kernel/conntrack/transfer.ts';
+import { DROP_SECONDS, dropAll, dropStrayResets } from '../../../src/kernel/migration-flows.ts';
+import { runsPasst } from '../../../src/kernel/pod-sockets.ts';
+import { integrationBridge } from '../../../src/model/port-names.ts';
+import type { MigratingPort } from '../../../src/node/pods/migrating-ports.ts';
+import { exchange } from '../host/bridge-socket.ts';
+import { runCommand } from '../host/command.ts';
+import { reachable } from '../host/pod-netns.ts';
+import type { Core } from '../task.ts';
+import { PeerChannel, TIMEOUT_MS } from './peer-channel.ts';
+import { Rounds } from './rounds.ts';
+
+const RENEWAL_MS = (DROP_SECONDS * 1000) / 3;
+
+/** The agent's image has neither cat nor ss. */
+const printUnixSockets = 'while read -r line; do printf "%s\\n" "$line"; done </proc/net/unix';
+
+export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort): { stop(): void } {
+  const rounds = new Rounds((error) =>
+    core.log.warn('cannot silence the old pod of a migrating machine', { port, error }),
+  );
+  const channel = new PeerChannel(core, peer);
+  const arrival = arrivalFrame(port);
+  let hasLeft = false;
+  let hasPasst: boolean | undefined;
+
+  /** passt closes its sockets when the guest stops, which is before the new node can report anything. */
+  async function addFlows(): Promise<void> {
+    const number = Number(core.database.interfaceRow(sandbox.hostInterface)?.ofport);
+    if (number > 0 && (hasLeft || hasPasst))
+      await exchange(integrationBridge, hasLeft ? dropAll(number) : dropStrayResets(number), TIMEOUT_MS);
+  }
+
+  function take(frame: Buffer): void {
+    if (hasLeft || !frame.subarray(0, arrival.length).equals(arrival)) return;
+    hasLeft = true;
+    addFlows().catch(rounds.warn);
+  }
+
+  async function prepare(): Promise<void> {
+    if (hasPasst !== undefined) return;
+    const inPod = (...command: readonly string[]) =>
+      runCommand('nsenter', [`--net=${reachable(sandbox.netns)}`, ...command]);
+    // Otherwise conntrack calls acknowledgements of the new pod's data invalid and skips masquerade's DNAT, and the kernel resets the connection.
+    await inPod('sysctl', '-e', '-q', '-w', 'net.netfilter.nf_conntrack_tcp_be_liberal=1');
+    hasPasst = runsPasst(await inPod('dash', '-c', printUnixSockets));
+  }
+
+  for (const work of [prepare, addFlows, () => channel.listen(take, rounds.warn)]) void rounds.repeat(RENEWAL_MS, work);
+  return {
+    stop() {
+      rounds.stop();
+      channel.close();
+    },
+  };
+}

@@ -1,0 +1,27 @@
+/** Reads the sockets of a network namespace from the files in /proc/PID/net (proc_net(5)). */
+import { endianness } from 'node:os';
+import { formatAddress } from '../net/address.ts';
+
+/** Whether the file `unix` lists the socket at which passt serves QEMU. libvirt chooses its folder. */
+export const runsPasst = (unix: string): boolean => /\/passt\/\S+\.socket$/m.test(unix);
+
+/** Whether the file `snmp` counts any established TCP connection (`CurrEstab`). */
+export const hasConnections = (snmp: string): boolean => /^Tcp:( -?\d+){8} [1-9]/m.test(snmp);
+
+const address = '([\\dA-F]{8}|[\\dA-F]{32}):[\\dA-F]{4}';
+const established = new RegExp(`^ *\\d+: ${address} ${address} 01 `, 'gm');
+
+/** Whether the file `tcp` or `tcp6` lists an established connection between one of the pod's addresses and another host. */
+export function hasRemoteConnection(table: string, own: readonly string[]): boolean {
+  const isLocal = (text: string): boolean => own.includes(text) || text.startsWith('127.') || text === '::1';
+  return [...table.matchAll(established)].some(
+    ([, local, remote]) => own.includes(addressOf(local!)) && !isLocal(addressOf(remote!)),
+  );
+}
+
+/** The kernel prints words of 32 bits in the host's byte order. A dual-stack socket has IPv4-mapped addresses. */
+function addressOf(words: string): string {
+  const bytes = Buffer.from(words, 'hex');
+  const digits = (endianness() === 'LE' ? bytes.swap32() : bytes).toString('hex').replace(/^0{20}ffff/, '');
+  return formatAddress({ family: digits.length === 8 ? 'ipv4' : 'ipv6', value: BigInt(`0x${digits}`) });
+}
