@@ -2,14 +2,18 @@
 // and a second interface. docs/contribute/kubevirt.md describes the build.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { run } from '../../../tools/command.ts';
 import { neighbourPrograms } from '../../../tools/neighbours/index.ts';
 import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
+import { distribution } from '../../support/bed/distribution.ts';
 import type { ExternalHost } from '../../support/bed/external.ts';
+import { Daemon } from '../../support/bed/processes.ts';
 import { ip } from '../../support/expect/objects.ts';
 import { serveIdle, wakeClients } from '../../support/packets/idle-connections.ts';
+import { BURST, countBursts, limitAndMirror } from '../../support/packets/limited-burst.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { installAll, shell, startNodes } from './cluster.ts';
 import { guestPorts, guideBlocks, guideObjects, type Machine, machines, manifestOf } from './machines.ts';
@@ -41,6 +45,7 @@ describe('KubeVirt and Multus', function () {
     outside = await cluster.bed.external.host({ name: 'campus', vlan: 200, addresses: ['198.18.0.1/24'] });
     await cluster.apply(...guideObjects.filter(({ kind }) => kind !== 'Pod'));
     await shell(cluster, 'kubectl apply -f outside.yaml');
+    await cluster.apply(...limitAndMirror(namespace));
     await wait('vatt/client-storage', 'condition=Ready');
     await cluster.apply(...guideObjects.filter(({ kind }) => kind === 'Pod'));
     client = await cluster.pod('client', namespace);
@@ -93,37 +98,56 @@ describe('KubeVirt and Multus', function () {
     return `vmim/${metadata.name}`;
   }
 
-  /** Prints the longest pause of new connections on each path, and asserts that an open connection on each path survives. */
+  /** Prints the pauses of each path. Asserts that an open connection on each path survives, and that no new one is refused. */
   async function underTraffic(machine: Machine, action: () => Promise<unknown>): Promise<void> {
     // An emulated guest is slow for a while after the move. Its own clock does not count the downtime.
-    const untilStopped = 'until rm /tmp/stop; do sleep 2; done';
-    await inGuest(machine, `(${untilStopped} | probe new 127.0.0.1:22) </dev/null >/tmp/pause 2>/dev/null &`);
+    await inGuest(machine, 'mkfifo /tmp/stop; (cat /tmp/stop | probe open 127.0.0.1:22) </dev/null >/tmp/pause 2>&1 &');
     const probes = (await pathsTo(machine)).flatMap(({ path, netns, address }) =>
       ['new', 'open'].map((mode) => {
         const command = ['netns', 'exec', netns, join(built, 'bin/probe'), mode, `${address}:${guestPorts.echo}`];
         const running = promisify(execFile)('ip', command, { timeout: 600_000 });
         const result = running.then(
-          ({ stdout }) => `${stdout.trim()} s`,
-          ({ stderr }) => `BROKEN ${stderr.trim()}`,
+          ({ stdout }) => ({ path, mode, ...JSON.parse(stdout) }),
+          ({ stderr }) => ({ path, mode, broken: stderr || 'no answer' }),
         );
-        return { child: running.child, result: result.then((text) => `${path}, ${mode}: ${text}`) };
+        return { child: running.child, result };
       }),
     );
     await action().finally(() => {
       for (const { child } of probes) child.stdin?.end();
     });
-    const results = (await Promise.all(probes.map(({ result }) => result))).join('; ');
-    const own = await inGuest(machine, 'touch /tmp/stop; until grep . /tmp/pause; do sleep 1; done');
-    console.log(`        inside the guest: ${own.trim()} s; ${results}`);
-    assert.doesNotMatch(results, /BROKEN/);
+    const results = await Promise.all(probes.map(({ result }) => result));
+    const own = await inGuest(machine, ': >/tmp/stop; until grep . /tmp/pause; do sleep 1; done');
+    const column = (wanted: string, figure: string) =>
+      results.flatMap((each) => (each.mode === wanted ? `${each.path} ${each[figure]}` : [])).join(', ');
+    console.log(`        seconds with unanswered SYNs: ${column('new', 'lost')}`);
+    console.log(`        longest pause of new connections: ${column('new', 'pause')}`);
+    console.log(
+      `        longest pause of open connections: ${column('open', 'pause')}, inside the guest ${JSON.parse(own).pause}`,
+    );
+    assert.deepEqual(
+      results.filter(({ broken, refused }) => broken || refused > 0),
+      [],
+    );
   }
 
-  /** Waits until the guest's container in the old pod has ended, and prints for how long libvirt has paused the guest. */
+  /** Waits until the machine's new pod is ready, and prints for how long libvirt has paused the guest. */
   async function untilLeft(machine: Machine, old: string): Promise<void> {
-    await wait(`pod/${old}`, 'condition=Ready=False');
     const { main, second } = await interfacesOf(machine);
     assert.notEqual(main.pod, old);
     assert.equal(second.pod, main.pod);
+    await wait(`pod/${main.pod}`, 'condition=Ready');
+    await eventually('only Kubernetes lists the machine', 30, async () => {
+      const slices = await kubectl(
+        'get',
+        'endpointslices',
+        '-l',
+        `kubernetes.io/service-name=${machine.name}`,
+        '-o',
+        'json',
+      );
+      return JSON.parse(slices).items.length === 1;
+    });
     const job = await kubectl(
       'exec',
       main.pod,
@@ -159,7 +183,7 @@ describe('KubeVirt and Multus', function () {
       it('gets its macAddress, cluster DNS, its host name and one default route', async () => {
         assert.equal((await interfacesOf(machine)).second.mac, machine.mac);
         const said = await inGuest(machine, 'cat /tmp/lease.eth0; ip route');
-        // passt answers by itself, and sends no host name.
+        // passt answers inside the pod. It sends a host name only with --hostname, which KubeVirt 1.9 does not pass.
         const hostname = name === 'passt' ? [] : [`hostname=${name}`];
         for (const expected of ['dns=10.96.0.10', 'search=office.svc.cluster.local', ...hostname])
           assert.ok(said.includes(expected), said);
@@ -179,11 +203,19 @@ describe('KubeVirt and Multus', function () {
         const { main } = await interfacesOf(machine);
         await underTraffic(machine, async () => {
           await wait(await startMigration(machine), 'jsonpath={.status.phase}=Succeeded');
+          await wait(`pod/${main.pod}`, 'condition=Ready=False');
           await untilLeft(machine, main.pod);
         });
         assert.equal(await wakeClients(client.netns, port), 1);
         assert.equal(await connection(), before, 'the guest has not connected again');
         await server.kill();
+      });
+
+      it('has its rate limit and its mirror on the new node', async () => {
+        const { ipv4 } = (await interfacesOf(machine)).main;
+        const sink = await cluster.pod('sink', namespace);
+        const { free, limited } = await countBursts(cluster.bed.manifest, client.from, ipv4, sink.netns);
+        assert.ok(free === BURST && limited < BURST, `${free} free and ${limited} limited datagrams of ${BURST}`);
       });
 
       it('keeps its addresses in a restart, and through a stop', async () => {
@@ -203,12 +235,12 @@ describe('KubeVirt and Multus', function () {
       it('leaves a node that is drained', async () => {
         const { node, pod } = (await interfacesOf(machine)).main;
         const drain = `kubectl drain ${node} --pod-selector app=${name} --delete-emptydir-data --timeout 8m`;
-        await underTraffic(machine, () => shell(cluster, drain).finally(() => kubectl('uncordon', node)));
-        assert.notEqual((await interfacesOf(machine)).main.pod, pod);
+        await underTraffic(machine, async () => {
+          await shell(cluster, drain).finally(() => kubectl('uncordon', node));
+          await untilLeft(machine, pod);
+        });
         await assertReachable(machine);
       });
-
-      if (name !== 'db') return;
 
       it('passes its probe on the new node before the move, and stays when the migration is cancelled', async () => {
         const { main } = await interfacesOf(machine);
@@ -227,6 +259,38 @@ describe('KubeVirt and Multus', function () {
         });
         assert.equal((await interfacesOf(machine)).main.pod, main.pod);
         await kubectl('label', `vmi/${name}`, 'migration-');
+      });
+
+      if (name !== 'db') return;
+
+      it('is followed to the new node by flows and capture', async () => {
+        const { main } = await interfacesOf(machine);
+        const { manifest, kube, directory } = cluster.bed;
+        const file = join(directory, 'moving.pcap');
+        const start = (command: string, pattern: RegExp, ...args: readonly string[]) =>
+          Daemon.start({
+            name: command,
+            manifest,
+            command: [process.execPath, distribution('cli/subnetes.js'), command, 'vm/db', '-n', namespace, ...args],
+            env: { KUBECONFIG: kube.kubeconfig },
+            ready: { kind: 'line', pattern },
+            patience: 90_000,
+          });
+        const flows = await start('flows', /watching new connections/);
+        const capture = await start('capture', /recording/, '--timeout', '10m', '-w', file);
+        try {
+          await wait(await startMigration(machine), 'jsonpath={.status.phase}=Succeeded');
+          await untilLeft(machine, main.pod);
+          const { pod } = (await interfacesOf(machine)).main;
+          await send(client.netns, main.ipv4, guestPorts.echo, 'after the move');
+          await eventually('capture has the packet', 30, async () => (await readFile(file)).includes('after the move'));
+          await eventually('flows names the new pod', 30, async () =>
+            new RegExp(`client.*${pod}`).test(await readFile(flows.logFile, 'utf8')),
+          );
+        } finally {
+          for (const command of [flows, capture]) command.signal('SIGINT');
+          await Promise.all([flows.exited, capture.exited]);
+        }
       });
 
       it("follows the guide's commands", async () => {

@@ -44,8 +44,10 @@ export function manifestOf({ name, binding, mac, hasSidecar }: Machine): object 
     networks: documents.find(({ networks }) => networks).networks,
     domain: {
       memory: { guest: '192Mi' },
-      resources: { requests: { cpu: '100m' } },
-      firmware: { kernelBoot: { kernelArgs: 'console=ttyS0 quiet mitigations=off no_timer_check', container } },
+      resources: { requests: { cpu: '400m' } },
+      firmware: {
+        kernelBoot: { kernelArgs: 'console=ttyS0 quiet mitigations=off no_timer_check tsc=reliable', container },
+      },
       devices: {
         autoattachGraphicsDevice: false,
         autoattachMemBalloon: false,

@@ -1,4 +1,4 @@
-# What the test adds to the guide's objects: a Gateway for floating addresses, a policy, and a way to slow a migration down.
+# What the test adds to the guide's objects: a Gateway for floating addresses, a policy, a mirror's sink, and a way to slow a migration down.
 {apiVersion: subnetes.io/v1alpha1, kind: ProviderNetwork, metadata: {name: campus}, spec: {uplinks: [{interface: eth1}]}}
 ---
 apiVersion: subnetes.io/v1alpha1
@@ -23,12 +23,18 @@ spec:
   podSelector: {matchLabels: {kubevirt.io: virt-launcher}}
   ingress:
     - from: [{ipBlock: {cidr: 10.70.0.0/16}}, {ipBlock: {cidr: 198.18.0.0/24}}]
-      ports: [{port: 22}, {port: 7002}]
+      ports: [{port: 22}, {port: 7002}, {protocol: UDP}]
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: NetworkAttachment
 metadata: {name: client-storage, namespace: office}
 spec: {podSelector: {matchLabels: {app: client}}, interface: net1, subnet: office-storage}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: sink, namespace: office}
+spec:
+  containers: [{name: main, image: "registry.k8s.io/e2e-test-images/agnhost:2.63.0"}]
 ---
 apiVersion: migrations.kubevirt.io/v1alpha1
 kind: MigrationPolicy

@@ -14,8 +14,9 @@ mount -t proc proc /proc; mount -t sysfs sys /sys; mount -t devtmpfs dev /dev
 for module in /modules/*; do insmod $module; done
 ip link set lo up
 while :; do
-  for link in $(ls /sys/class/net | grep eth); do
-    [ "$(cat /sys/class/net/$link/flags)" = 0x1002 ] || continue
+  for path in /sys/class/net/eth*; do # only built-in commands, because an emulated guest starts programs slowly
+    read flags <$path/flags && [ $flags = 0x1002 ] || continue
+    link=${path##*/}
     ip link set $link up
     udhcpc -f -i $link -s /init -t 10 -T 2 -A 5 -O mtu -O staticroutes -O search -O hostname >/tmp/dhcp.$link 2>&1 &
   done

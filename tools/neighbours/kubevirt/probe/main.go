@@ -1,7 +1,8 @@
 // A static program for the guests and clients of the tests with KubeVirt.
 //
 //	probe serve            echoes at TCP port 22, and runs one line of shell for each connection to port 7002
-//	probe MODE HOST:PORT   exchanges bytes until its input ends, and prints the longest pause in seconds.
+//	probe MODE HOST:PORT   exchanges bytes until its input ends, and prints JSON: the longest pause in seconds, the total seconds
+//	                       in which a first SYN got no answer, and the number of refused connections.
 //	                       MODE is "open" for one connection, or "new" for a connection each time.
 //
 // Under the name container-disk it replaces KubeVirt's C program: it holds a socket open, by which virt-handler finds the container.
@@ -9,6 +10,7 @@ package main
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -17,11 +19,17 @@ import (
 	"os/exec"
 	"os/signal"
 	"path/filepath"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
 
 const step = 200 * time.Millisecond
+
+// Linux repeats a SYN after this time.
+const synTimeout = time.Second
+
+var missed, refused atomic.Int64
 
 func main() {
 	switch {
@@ -86,7 +94,14 @@ func ask(mode, address string, answers chan<- time.Time) {
 	}
 	for range time.Tick(step) {
 		go func() {
+			started := time.Now()
 			connection, err := net.DialTimeout("tcp", address, 3*time.Second)
+			if err != nil || time.Since(started) >= synTimeout {
+				missed.Add(1)
+			}
+			if errors.Is(err, syscall.ECONNREFUSED) {
+				refused.Add(1)
+			}
 			if err != nil {
 				return
 			}
@@ -108,5 +123,6 @@ func measure(mode, address string) {
 		now := <-answers
 		last, longest = now, max(longest, now.Sub(last))
 	}
-	fmt.Printf("%.1f\n", longest.Seconds())
+	lost := float64(missed.Load()) * step.Seconds()
+	fmt.Printf(`{"pause": %.1f, "lost": %.1f, "refused": %d}`+"\n", longest.Seconds(), lost, refused.Load())
 }
