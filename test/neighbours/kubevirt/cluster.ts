@@ -64,6 +64,8 @@ export async function installAll(cluster: Cluster, built: string): Promise<void>
     kubectl apply -f multus.yaml
     kubectl create namespace kubevirt
     "${built}/bin/operator-manifest" | kubectl apply --server-side -f -
+    # On a busy machine the operator needs longer to start than its liveness probe allows.
+    kubectl -n kubevirt patch deployment virt-operator --type json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/livenessProbe"}]'
     kubectl wait --for=condition=Established crd/kubevirts.kubevirt.io
     kubectl apply -f kubevirt.yaml
     kubectl -n kubevirt wait --for=condition=Available kubevirt/kubevirt --timeout 15m
