@@ -145,7 +145,11 @@ function interfacesOf(world: World<Inputs>, pod: Inputs['Pod']): Pick<PodNetwork
     return [{ name: ip.spec.interface, subnet: network.name, addresses: addressesOf(ip, network).map(formatAddress) }];
   });
   const floating = [undefined, ...interfaces.map((each) => each.name)]
-    .flatMap((each) => world.list(floatingByTarget, targetKey('Pod', namespace, name, each)))
+    .flatMap((each) => [
+      targetKey('Pod', namespace, name, each),
+      ...(pod.virtualMachine ? [targetKey('VirtualMachine', namespace, pod.virtualMachine.name, each)] : []),
+    ])
+    .flatMap((target) => world.list(floatingByTarget, target))
     .flatMap((key) => {
       const way = world.derive(floatingWay, key);
       return way.state === 'leads' ? way.translations.map(({ outside }) => outside) : [];

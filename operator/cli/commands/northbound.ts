@@ -1,6 +1,6 @@
 /** `subnetes northbound`: the rows of one object in OVN_Northbound. */
-import type { InspectionRow } from '../../../src/api/index.ts';
-import { KubeError, type KubeObject, type ResourceType } from '../../../src/kube/index.ts';
+import type { InspectionRow, IP } from '../../../src/api/index.ts';
+import { KubeError, type ResourceType } from '../../../src/kube/index.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
@@ -55,10 +55,8 @@ async function exists(api: Api, id: string): Promise<boolean> {
 
 async function ipsOf(api: Api, pod: string): Promise<readonly string[]> {
   const [, namespace = '', name] = pod.split('/');
-  const ips = await api.listAll<KubeObject & { readonly spec: { readonly target?: { readonly name?: string } } }>(
-    ...([sources.IP.type, { namespace }] as const),
-  );
-  const own = ips.filter(({ spec }) => spec.target?.name === name);
+  const ips = await api.listAll<IP>(sources.IP.type, { namespace });
+  const own = ips.filter(({ spec, status }) => spec.target?.name === name || status?.pod === name);
   if (own.length === 0)
     throw new UsageError(`pod ${namespace}/${name} has no IP: subnetes why pod ${name} -n ${namespace}`);
   return own.map(({ metadata }) => `IP/${namespace}/${metadata.name}`);

@@ -29,10 +29,12 @@ export async function separateVpcs(
 }
 
 async function vpcOf(api: Api, { namespace, name }: PodName): Promise<string | undefined> {
-  const ips = await api.listAll<IP>(kinds.IP, { namespace, fieldSelector: `spec.target.name=${name}` });
-  const own = ips.find(
-    ({ spec }) => spec.target?.kind === 'Pod' && !spec.floating && (spec.interface ?? 'eth0') === 'eth0',
-  );
+  const isMain = ({ spec }: IP): boolean => !spec.floating && (spec.interface ?? 'eth0') === 'eth0';
+  const named = await api.listAll<IP>(kinds.IP, { namespace, fieldSelector: `spec.target.name=${name}` });
+  const own =
+    named.find((ip) => ip.spec.target?.kind === 'Pod' && isMain(ip)) ??
+    // The IP of a virtual machine names its pod only in the status.
+    (await api.listAll<IP>(kinds.IP, { namespace })).find((ip) => ip.status?.pod === name && isMain(ip));
   const subnet = own && ((await api.find(kinds.Subnet, own.spec.subnet)) as unknown as Subnet | undefined);
   return subnet?.spec.vpc;
 }

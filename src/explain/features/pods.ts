@@ -19,7 +19,7 @@ export const podsView: FeatureView<object, { readonly network?: PodNetwork; read
   why: {
     read(cluster, id) {
       const [kind, key] = splitId(id);
-      const network = kind === 'Pod' ? podNetwork(cluster.world, key) : undefined;
+      const network = kind === 'Pod' ? presentNetwork(cluster, key) : undefined;
       if (!network) return {};
       const nextSubnet = subnetInOtherVpc(cluster, key, network);
       return nextSubnet === undefined ? { network } : { network, nextSubnet };
@@ -44,6 +44,18 @@ export const podsView: FeatureView<object, { readonly network?: PodNetwork; read
     },
   },
 };
+
+/** A pod's network without the interfaces that are only reserved for it. */
+function presentNetwork(cluster: KnownCluster, key: string): PodNetwork | undefined {
+  const { world } = cluster;
+  const network = podNetwork(world, key);
+  if (!network) return undefined;
+  const { meta } = world.get('Pod', key)!;
+  const interfaces = network.interfaces.filter(
+    ({ name }) => conditionOf(cluster, `IP/${ipOfPod(world, meta, name)}`, 'Ready')?.reason !== 'NotRequested',
+  );
+  return { ...network, interfaces };
+}
 
 /** What only the pod itself shows: that no Subnet selects it, that it waits for a node, or that its containers are not ready. */
 function podFault(cluster: KnownCluster, key: string): Fault | undefined {

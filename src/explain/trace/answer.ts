@@ -7,6 +7,7 @@ import { isWithin } from '../../net/cidr.ts';
 import { disconnection, isKnownToPeers } from '../../preview/hybrid.ts';
 import type { World } from '../../store/store.ts';
 import { portOf } from '../../topology/addressing/ip.ts';
+import { isUnrequested } from '../../topology/attachments/attachments.ts';
 import { doorAddresses } from '../../topology/services/node-doors.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { type AgreedPeering, agreedPeering, isLinkUp } from '../../topology/services/remote-peerings.ts';
@@ -76,6 +77,13 @@ function endingOf(story: Story): Ending {
     packet.from,
     podOfPort(world, trace.ending.kind === 'output' ? trace.ending.port : undefined),
   ].find((end) => end?.ip !== undefined && world.get('Port', portOf(world.get('IP', end.ip)!))?.up !== true);
+  const silent = world.get('IP', unplugged?.ip ?? '');
+  if (unplugged && silent && !silent.wasUp && isUnrequested(world, silent))
+    return {
+      verdict: 'Dropped',
+      text: `Dropped: the address is reserved for an interface that ${names.end(unplugged)} has not requested from Multus.`,
+      by: [],
+    };
   if (unplugged)
     return {
       verdict: 'Dropped',

@@ -18,7 +18,7 @@ import {
 } from '../../model/port-names.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, parseCidr } from '../../net/cidr.ts';
+import { contains, isInRanges, parseCidr } from '../../net/cidr.ts';
 import { borderAddress } from '../../net/cluster-link.ts';
 import { linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
@@ -31,6 +31,7 @@ import { joinNetworkOf } from '../../topology/addressing/join-network.ts';
 import { physicalRouterPort } from '../../topology/addressing/physical-subnets.ts';
 import { serviceLinkPorts, serviceLinkRouter } from '../../topology/addressing/service-links.ts';
 import { type SubnetNetwork, subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { additionalIpsOfPod, isUnrequested } from '../../topology/attachments/attachments.ts';
 import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { clusterName } from '../../topology/peerings/remote.ts';
 import type { GatewayServing } from '../../topology/services/gateway-services.ts';
@@ -195,11 +196,24 @@ function podNamed(world: World<Inputs>, namespace: string, name: string, to: str
       : { vpc, end: { address: own, kind: 'Node', key: pod.node } };
   }
   if (world.derive(isForeign, pod.node)) return foreignSender(world, key, pod, to);
-  const ip = ipOfPod(world, pod.meta) ?? ipMigratingTo(world, pod.meta);
+  const ip = interfaceTowards(world, pod, to) ?? ipMigratingTo(world, pod.meta);
   const vpc = ip === undefined ? undefined : world.get('Subnet', world.get('IP', ip)?.spec.subnet ?? '')?.spec.vpc;
   if (ip === undefined || vpc === undefined)
     return notFound(`Pod ${key} has no network yet: subnetes why pod ${name} -n ${namespace}`);
   return { vpc, end: { address: '', kind: 'Pod', key, ip } };
+}
+
+/** The IP of the interface in whose Subnet of a Vpc the destination lies, and otherwise that of eth0. */
+function interfaceTowards(world: World<Inputs>, pod: Inputs['Pod'], to: string): string | undefined {
+  const main = ipOfPod(world, pod.meta);
+  if (main === undefined) return undefined;
+  const onLink = [main, ...additionalIpsOfPod(world, pod)].find((key) => {
+    const ip = world.get('IP', key)!;
+    const network = world.derive(subnetNetwork, ip.spec.subnet);
+    const ranges = network?.vpc === undefined ? [] : network.families.map(({ cidr }) => cidr);
+    return isInRanges(ranges, to) && !isUnrequested(world, ip);
+  });
+  return onLink ?? main;
 }
 
 /** A pod on a foreign node. Only what it sends to our pods' own addresses enters OVN. */

@@ -2,6 +2,7 @@
 import type { InspectionStatus } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { World } from '../../store/store.ts';
+import { presentPodKey } from '../../topology/addressing/ip.ts';
 import type { End } from './ends.ts';
 import type { Names } from './names.ts';
 import type { OvnTrace } from './ovn-trace.ts';
@@ -42,5 +43,6 @@ export function podOfPort(world: World<Inputs>, port: string | undefined): End |
   const facts = world.get('IP', ip);
   if (!facts) return undefined;
   const address = facts.held.ipv4 ?? facts.held.ipv6 ?? '';
+  if (facts.pod !== undefined) return { address, kind: 'Pod', key: presentPodKey(world, facts), ip };
   return { address, kind: 'Pod', key: `${facts.meta.namespace}/${facts.spec.target?.name ?? facts.meta.name}`, ip };
 }

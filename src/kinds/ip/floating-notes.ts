@@ -4,8 +4,9 @@ import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { type Address, familyName, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import { addressesOf } from '../../topology/addressing/ip.ts';
+import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { isUnrequested } from '../../topology/attachments/attachments.ts';
 import type { Translated } from '../../topology/egress/floating-addresses.ts';
 
 /** Why an address leads nowhere now. */
@@ -25,6 +26,14 @@ export function whyIdle(world: World<Inputs>, ip: IPFacts): string {
       return `Pod ${name} has no interface ${networkInterface}. Create an IP for another interface, or choose another target.`;
   }
   return `The address is reserved for ${kind} ${name}, which does not run.`;
+}
+
+/** The note on the IP of a machine's interface that no guest uses. The translation to it stays in place for the machine's next start. */
+export function unusedInterfaceNote(world: World<Inputs>, key: string): string | undefined {
+  const ip = world.get('IP', key);
+  if (ip?.spec.target?.kind !== 'VirtualMachine' || world.get('Port', portOf(ip))?.up) return undefined;
+  if (ip.bound && !isUnrequested(world, ip)) return undefined;
+  return `The address is reserved for VirtualMachine ${ip.spec.target.name}, which does not run or has no interface ${ip.spec.interface}.`;
 }
 
 /** Why an address leads where it led before: the target's own address is not in force, for example because its Subnet is refused. */

@@ -37,7 +37,7 @@ import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
 import { translatingNode } from '../../topology/services/distributed-addresses.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
-import { idleFamily, whyHeld, whyIdle } from './floating-notes.ts';
+import { idleFamily, unusedInterfaceNote, whyHeld, whyIdle } from './floating-notes.ts';
 
 /** The rows of one floating address. */
 export function floatingRows(context: Northbound, world: World<Inputs>, key: string): Translation {
@@ -172,6 +172,8 @@ function ready(world: World<Inputs>, key: string, ip: IPFacts): Verdict {
       reason: trouble.status === 'False' ? 'GatewayNotReady' : trouble.reason,
       message: `Packets may not reach this address through Gateway ${name}${node === undefined ? '' : ` on node ${node}`} (${trouble.reason}). Ask the network admin to check it.`,
     };
+  const unused = unusedInterfaceNote(world, way.ip);
+  if (unused) return { status: 'True', reason: 'Reserved', message: unused };
   const place = node === undefined ? `Through Gateway ${name}.` : `Through Gateway ${name}, on the pod's node ${node}.`;
   const message = `${place}${idleFamily(world, ip, way.translations)}`;
   return realised(world, `IP/${key}`, { status: 'True', reason: 'Reachable', message });

@@ -116,7 +116,7 @@ function interfaceOf(world: World<Inputs>, ip: IPFacts): string | undefined {
   }
   const named = world.list(ipsByTarget, targetOf(ip));
   return ip.spec.target?.kind === 'VirtualMachine'
-    ? named[0]
+    ? (named.find((key) => world.get('IP', key)?.bound) ?? named.find((key) => isSound(world, key)) ?? named[0])
     : named.find((key) => world.derive(ipPhase, key) === 'inUse');
 }
 
