@@ -7,6 +7,7 @@ import { formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService, isForwarded } from '../../topology/services/services.ts';
 import { floatingInto } from '../egress/floating-addresses.ts';
@@ -34,13 +35,22 @@ const ofServices = byService('translatedDestinationsOfServices', (world: World<I
   return keys.length > 0 ? keys : undefined;
 });
 
+/** The Vpcs of this cluster that are peered with a Vpc. */
+const localPeers: Derivation<Inputs, readonly string[], [vpc: string]> = {
+  name: 'localPeersInStatus',
+  compute: (world, home) =>
+    (world.derive(reachedByVpc, '').get(home) ?? []).map(({ vpc }) => vpc).filter((vpc) => world.get('Vpc', vpc)),
+};
+
 const ofService: Derivation<Inputs, readonly string[]> = {
   name: 'translatedDestinationsOfService',
   compute(world, key) {
     const service = world.get('Service', key);
     if (!service || !isForwarded(service)) return [];
     const { clusterIPs, externalIPs } = addressesOfService(world, service);
-    return world.derive(servingVpcs, service.meta.namespace).flatMap((vpc) => {
+    const homes = world.derive(servingVpcs, service.meta.namespace);
+    const peers = homes.flatMap((home) => world.derive(localPeers, home));
+    return [...new Set([...homes, ...peers])].flatMap((vpc) => {
       // An attached Vpc drops packets for an unserved ClusterIP before it tracks them.
       const addresses = [...(world.derive(hasNodePorts, vpc) ? [] : clusterIPs), ...externalIPs, ...service.ingress];
       return service.ports.flatMap(({ protocol, port, nodePort }) => [

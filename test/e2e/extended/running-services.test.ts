@@ -151,4 +151,25 @@ describe('running traffic to a Service', function () {
         await reach(udp(), 'nothing');
       });
     });
+
+  describe('in a peered Vpc', () => {
+    it('reaches the Service once the VpcPeering exists', async () => {
+      const clusterIP = '10.96.0.73';
+      const server = await cluster.runPod('server', { node: 'n2' });
+      const client = await cluster.runPod('visitor', { node: 'n1', namespace: 'team' });
+      await serveSteady(cluster.bed.manifest, server.netns, 'server', port);
+      await cluster.apply(
+        service('peer', 'default', portsAt({ port }), { clusterIP }),
+        ...endpointSlices('peer', 'default', portsAt({ port }), [server]),
+      );
+      const flows = protocols.map((each) => new SteadyFlow(client.netns, each, clusterIP, port));
+      try {
+        await untilAnswered(flows, (answer) => answer === 'nothing');
+        await apply('VpcPeering both {vpc: team, peer: default}');
+        await untilAnswered(flows, (answer) => answer.startsWith('server'));
+      } finally {
+        await Promise.all(flows.map((each) => each.stop()));
+      }
+    });
+  });
 });
