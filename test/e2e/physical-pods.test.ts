@@ -203,7 +203,8 @@ describe('pods on a physical network', function () {
     // Unlike the routes that the agent sets, this one has no MTU.
     const route = [`${db.ipv4}/32`, 'via', server, 'dev', 'eth0'];
     await near.from('ip', ['route', 'replace', ...route]);
-    const mtu = await cluster.kubectl('get', 'vsub', 'default', '-o', 'jsonpath={.status.mtu}');
+    // On a VLAN, the router leaves room for the tag.
+    const mtu = String(Number(await cluster.kubectl('get', 'vsub', 'default', '-o', 'jsonpath={.status.mtu}')) - 4);
     await eventually(`${mtu} bytes at most`, patience, async () => (await toldMtu(near.from, db.ipv4!)) === mtu);
     await near.from('ip', ['route', 'delete', ...route]);
   });

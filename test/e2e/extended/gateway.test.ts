@@ -146,8 +146,9 @@ describe('egress by Gateways', function () {
     for (const address of pod.addresses) {
       await assertReaches(tagged.from, address, 'the pod, from outside');
       assert.equal(
-        await toldMtu(tagged.from, address),
-        await cluster.kubectl('get', 'vsub', 'live', '-o', 'jsonpath={.status.mtu}'),
+        Number(await toldMtu(tagged.from, address)),
+        // On a VLAN, the Gateway leaves room for the tag.
+        Number(await cluster.kubectl('get', 'vsub', 'live', '-o', 'jsonpath={.status.mtu}')) - 4,
       );
       assert.ok(
         (await ping(tagged.from, address, { size: 3000, count: 3, wait: 10 })) > 0,

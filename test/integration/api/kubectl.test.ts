@@ -247,12 +247,12 @@ describe('kubectl', function () {
   });
 
   it('explains fields by short name', async () => {
-    assert.match(await api.kubectl(['explain', 'vsub.spec.isolation.allowFrom.cidr']), /All addresses of this range/);
-    assert.match(await api.kubectl(['explain', 'vaddr.spec.reclaimPolicy']), /Retain keeps this object/);
-    assert.match(await api.kubectl(['explain', 'vsub.spec.egress.mode']), /None: nothing leaves/);
-    assert.match(await api.kubectl(['explain', 'vgw.spec.placement.replicas']), /the active one included/);
-    assert.match(await api.kubectl(['explain', 'vqos.spec.egress.burst']), /half a second/);
-    assert.match(await api.kubectl(['explain', 'vmir.spec.sink.nodeInterface']), /which tcpdump shows/);
+    assert.match(await api.kubectl(['explain', 'vsub.spec.isolation.allowFrom.cidr']), /all addresses of this range/);
+    assert.match(await api.kubectl(['explain', 'vaddr.spec.reclaimPolicy']), /With\s+Retain,\s+the\s+object\s+stays/);
+    assert.match(await api.kubectl(['explain', 'vsub.spec.egress.mode']), /With\s+None,\s+pods\s+can't\s+reach/);
+    assert.match(await api.kubectl(['explain', 'vgw.spec.placement.replicas']), /One\s+of\s+them\s+is\s+active/);
+    assert.match(await api.kubectl(['explain', 'vqos.spec.egress.burst']), /half\s+a\s+second/);
+    assert.match(await api.kubectl(['explain', 'vmir.spec.sink.nodeInterface']), /capture\s+them\s+with\s+tcpdump/);
     assert.match(await api.kubectl(['explain', 'vprov.spec.uplinks']), /NIC/);
   });
 
