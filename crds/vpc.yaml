@@ -653,6 +653,9 @@ spec:
                   description: A number that Subnetes assigns to this Vpc for internal use. The number is part of the names of the network interfaces through which nodes reach the Vpc's Services.
                   minimum: 0
                   maximum: 4095
+                routesRepliesToNodes:
+                  type: boolean
+                  description: True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Node agents read this field during an upgrade, because older controllers do not configure that.
                 forwardedCidrs:
                   type: array
                   description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.

@@ -260,6 +260,10 @@ export interface VpcStatus {
    */
   readonly serviceLink?: number;
   /**
+   * True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Node agents read this field during an upgrade, because older controllers do not configure that.
+   */
+  readonly routesRepliesToNodes?: boolean;
+  /**
    * When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.
    */
   readonly forwardedCidrs?: readonly string[];

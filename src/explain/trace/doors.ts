@@ -2,6 +2,7 @@
  * A client outside, or a node, at a Service or a host port. The nodes' own rules come first there, which ovn-trace does not see. So the functions
  * that write these rules say what each node does, and the trace begins with the packet that the node sends on.
  */
+
 import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
@@ -12,6 +13,7 @@ import { hostPort } from '../../net/text.ts';
 import { hostPorts } from '../../node/services/host-ports.ts';
 import { serviceOnNode } from '../../node/services/service-on-node.ts';
 import type { Forward, Target, Way } from '../../node/services/ways.ts';
+import { appliesSnat } from '../../node/services/ways.ts';
 import type { World } from '../../store/store.ts';
 import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { attachedVpcs } from '../../topology/addressing/join-network.ts';
@@ -212,7 +214,7 @@ function passageAt(asking: Asking, node: string): Passage {
   const target = isInternalLocal && here ? here : endpoints[0]!;
   // With Local, a node that asks another one sends to the endpoint itself.
   const sender = client.key !== undefined && service?.externalLocal ? client.key : node;
-  return { node, outcome: sentOn(asking, sender, target, way.hidden) };
+  return { node, outcome: sentOn(asking, sender, target, appliesSnat(way, client.address)) };
 }
 
 function sentOn({ world, client, protocol }: Asking, node: string, target: Target, isHidden: boolean): Packet | Ending {

@@ -1,9 +1,9 @@
 /** What nodes do with the packets that enter or leave a private Vpc through them. ovn-trace does not see the nodes' packet filters. */
 
 import type { Inputs } from '../../model/facts.ts';
-import { isInRanges, parseCidrs } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Way } from '../../node/services/ways.ts';
+import { appliesSnat } from '../../node/services/ways.ts';
 import type { World } from '../../store/store.ts';
 import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 import { closedUdpPorts, whyClosed } from '../../topology/egress/open-destinations.ts';
@@ -46,7 +46,7 @@ export function exposedPacket(
   const own = world.derive(serviceLinkPorts, vpc).get(node);
   if (!relay || !own)
     return { verdict: 'Dropped', text: `Dropped: node ${node} has no link into the Vpc yet.`, by: [] };
-  const hasSnat = way.hidden || client.kind === 'Node' || isInRanges(parseCidrs(way.withSnat?.sources), client.address);
+  const hasSnat = client.kind === 'Node' || appliesSnat(way, client.address);
   const title = `a client with SNAT to ${internalRanges.serviceLink[relay.family]}`;
   const from: End = hasSnat ? { kind: 'Outside', address: own[relay.family], title } : client;
   const { protocol, port, address } = relay;

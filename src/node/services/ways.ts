@@ -6,10 +6,10 @@ import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { type Family, formatAddress, parseAddress } from '../../net/address.ts';
-import { contains, parseCidr } from '../../net/cidr.ts';
+import { contains, formatCidr, isInRanges, outermost, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { egressOfSubnet } from '../../topology/egress/egress-paths.ts';
-import { repliesThroughNode } from '../../topology/services/answer-paths.ts';
+import { divertedClients, repliesThroughNode } from '../../topology/services/answer-paths.ts';
 import { attachedVpcOf, type ServiceRoute } from '../../topology/services/services.ts';
 
 /** An address and a port, of the family of what leads there. Canonical text. */
@@ -85,8 +85,18 @@ export const hidden = (to: readonly Target[], affine: Affinity | false) => ({ to
 export const orDropped = (way: Exclude<Way, string>): Way => (way.to.length === 0 ? 'drop' : way);
 
 /** Keeps the client's address if the replies of all targets come back through this node. Otherwise the node applies SNAT, so that the connection works. */
-export const kept = (world: World<Inputs>, to: readonly Target[], affine: Affinity | false): Way =>
-  orDropped({ to, affine, hidden: !to.every(({ address }) => answersThroughNode(world, address)) });
+export function kept(world: World<Inputs>, to: readonly Target[], affine: Affinity | false): Way {
+  if (!to.every(({ address }) => answersThroughNode(world, address))) return hidden(to, affine);
+  const diverted = to.flatMap(({ address }) =>
+    divertedClients(world.get('Vpc', attachedVpcOf(world, address) ?? '')?.spec ?? {}, address),
+  );
+  const sources = outermost(diverted).map(formatCidr);
+  return orDropped({ to, affine, hidden: false, ...(sources.length > 0 && { withSnat: { sources, to } }) });
+}
+
+/** Whether the node replaces the address of an external client. */
+export const appliesSnat = (way: Exclude<Way, string>, client: string): boolean =>
+  way.hidden || isInRanges(parseCidrs(way.withSnat?.sources), client);
 
 /** Whether what has this address answers through its own node. An address in no Subnet is that of a process of the node. */
 function answersThroughNode(world: World<Inputs>, text: string): boolean {

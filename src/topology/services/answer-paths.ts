@@ -3,12 +3,14 @@
 import type { VpcSpec } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { balancedServices } from '../../model/indexes.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
-import { contains, isInRanges, parseCidr, parseCidrs } from '../../net/cidr.ts';
+import { type Cidr, contains, isInRanges, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { everything } from '../egress/egress.ts';
+import { egressOfInterface } from '../egress/egress-paths.ts';
 import { ipOfBackend } from './service-vpcs.ts';
-import type { Backend } from './services.ts';
+import { type Backend, endpointsOfService } from './services.ts';
 
 /**
  * Whether a Gateway serves a Service of type LoadBalancer: its address is one of an External Subnet. What its endpoints
@@ -44,23 +46,36 @@ export function repliesThroughNode(world: World<Inputs>, key: string, address: s
   const ip = world.get('IP', key);
   const subnet = ip && world.get('Subnet', ip.spec.subnet);
   if (!subnet || isPhysical(subnet)) return false;
-  return !routesDivertReplies(world.get('Vpc', subnet.spec.vpc ?? '')?.spec ?? {}, address);
+  const vpc = world.get('Vpc', subnet.spec.vpc ?? '');
+  if (vpc?.lacksReplyRoutes && !leavesOnlyByNode(world, key, address)) return false;
+  return !divertedClients(vpc?.spec ?? {}, address).some(({ prefix }) => prefix === 0);
 }
 
-/** Policy routes and blackholes take effect before the router's policy for replies. This finds those that take the replies to every client. */
-function routesDivertReplies({ staticRoutes = [], policyRoutes = [] }: VpcSpec, address: string): boolean {
-  const all = everything[familyOf(address) ?? 'ipv4'];
+/** Whether all outgoing packets of an interface pass its node. The endpoints of a Service on a Gateway reply through that Gateway. */
+function leavesOnlyByNode(world: World<Inputs>, key: string, address: string): boolean {
+  const servesGateway = (service: string): boolean =>
+    isOnGateway(world, world.get('Service', service)!) &&
+    world.derive(endpointsOfService, service).some((endpoint) => endpoint.address === address);
+  return (
+    world.derive(egressOfInterface, key).every(({ through, waiting }) => through === 'node' || waiting) &&
+    !world.list(balancedServices, '').some(servesGateway)
+  );
+}
+
+/** The ranges of the clients that would miss the replies of a pod's address, because policy routes and blackholes go before the router's policy for replies. */
+export function divertedClients({ staticRoutes = [], policyRoutes = [] }: VpcSpec, address: string): readonly Cidr[] {
+  const family = familyOf(address) ?? 'ipv4';
+  const all = everything[family];
   const hasPod = (ranges: readonly string[]): boolean => isInRanges(parseCidrs(ranges), address);
   const routes = staticRoutes.filter(({ source, destination }) => (source ? hasPod([source]) : destination === all));
-  return (
-    routes.some(({ blackhole }) => blackhole) ||
-    policyRoutes.some(
-      ({ action, sources = [], destinations = [], ports = [], nextHops = [] }) =>
-        (action === 'Allow' ? routes.length > 0 : nextHops.some((hop) => familyOf(hop) === familyOf(address))) &&
-        (sources.length === 0 || hasPod(sources)) &&
-        (destinations.length === 0 || destinations.includes(all)) &&
-        // The destination port of a reply is the client's, which a rule for single ports hardly ever names.
-        (ports.length === 0 || ports.some(({ port, endPort }) => port === undefined || endPort !== undefined)),
-    )
+  if (routes.some(({ blackhole }) => blackhole)) return parseCidrs([all]);
+  const diverting = policyRoutes.filter(
+    ({ action, sources = [], ports = [], nextHops = [] }) =>
+      (action === 'Allow' ? routes.length > 0 : nextHops.some((hop) => familyOf(hop) === family)) &&
+      (sources.length === 0 || hasPod(sources)) &&
+      // The destination port of a reply is the client's, which a rule for single ports hardly ever names.
+      (ports.length === 0 || ports.some(({ port, endPort }) => port === undefined || endPort !== undefined)),
   );
+  const ranges = diverting.flatMap(({ destinations = [] }) => (destinations.length === 0 ? [all] : destinations));
+  return parseCidrs(ranges).filter((range) => range.family === family);
 }

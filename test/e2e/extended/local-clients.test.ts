@@ -143,6 +143,22 @@ describe('clients of a Service with externalTrafficPolicy: Local', function () {
         await kubectl('delete', 'service/outer');
       });
 
+      it("are answered although a policy route redirects the pod's packets to their range", async () => {
+        const hop = await cluster.runPod('hop', { node: 'n2', namespace: name });
+        const destinations = [`${client[0]}/32`];
+        const route = (policyRoutes: readonly object[] | null) =>
+          kubectl('patch', `vpc/${vpc}`, '--type=merge', '-p', JSON.stringify({ spec: { policyRoutes } }));
+        await route([{ name: 'firewall', priority: 1, action: 'Reroute', destinations, nextHops: [hop.ipv4] }]);
+        const keepsAddress = async () => {
+          const flow = new SteadyFlow(outside.netns, 'tcp', node[0]!, nodePort);
+          await untilAnswered([flow], (answer) => answer.startsWith(name)).finally(() => flow.stop());
+          return flow.answer.includes(client[0]!);
+        };
+        await eventually('the client gets SNAT', 30, async () => !(await keepsAddress()));
+        await route(null);
+        await eventually('the client keeps its address again', 30, keepsAddress);
+      });
+
       it('keep their address when the Subnet leaves through a Gateway, and a policy admits only them', async () => {
         await subnet(`mode: Centralized, gateways: [${name}]`);
         const from = [`${client[0]}/32`, `${client[1]}/128`].map((cidr) => ({ ipBlock: { cidr } }));

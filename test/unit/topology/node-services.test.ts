@@ -93,6 +93,19 @@ describe('what a node does for Services', () => {
     });
     const served = { loadBalancer: { ingress: [{ ip: '198.18.0.9' }] }, conditions: [{ type: pooledCondition }] };
     assert.match(door([own, external], served) ?? '', / 10\.1\.0\.5:8080$/);
+    const older = {
+      ...vpc('default', { nodeAttachment: { cidrs: ['100.64.0.0/16'] } }),
+      status: { joinCidrs: ['100.64.0.0/16'] },
+    };
+    const newer = { ...older, status: { ...older.status, routesRepliesToNodes: true } };
+    const floating = { ...own, status: { gateway: 'edge' } };
+    assert.deepEqual(
+      [door([own, older]), door([floating, older]), door([own, external, older], served), door([floating, newer])].map(
+        (text) => text?.includes('| ~'),
+      ),
+      [false, true, true, false],
+      'SNAT stays while the controller is older than the agent',
+    );
     const hasSnat = (routes: object) =>
       door([own, vpc('default', { nodeAttachment: { cidrs: ['100.64.0.0/16'] }, ...routes })])?.includes('| ~');
     const reroute = { name: 'firewall', priority: 1, action: 'Reroute', nextHops: ['10.1.0.9'] };

@@ -170,4 +170,5 @@ reports:
       attachedNodes: 1
       joinCidrs:
         - 100.65.0.0/24
+      routesRepliesToNodes: true
       link: 274

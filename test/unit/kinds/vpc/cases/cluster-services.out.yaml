@@ -321,6 +321,7 @@ reports:
       attachedNodes: 0
       joinCidrs:
         - 100.64.0.0/16
+      routesRepliesToNodes: true
       link: 88
   Vpc/attached:
     Accepted: True Accepted
@@ -334,6 +335,7 @@ reports:
       attachedNodes: 0
       joinCidrs:
         - 100.65.0.0/16
+      routesRepliesToNodes: true
       link: 1662
       clusterServices:
         - kube-system/kube-dns

@@ -171,4 +171,5 @@ reports:
       joinCidrs:
         - 100.64.0.0/16
         - fd00:100:64::/112
+      routesRepliesToNodes: true
       link: 274

@@ -154,6 +154,7 @@ reports:
       joinCidrs:
         - 100.64.0.0/16
         - fd00:100:64::/112
+      routesRepliesToNodes: true
       link: 274
   Vpc/b:
     Accepted: "False Overlap: 100.64.0.0/16 overlaps 100.64.0.0/16 of the join network of vpcs.subnetes.io a, which was accepted first. Set spec.nodeAttachment.cidrs of this Vpc to a free range, for example 100.65.0.0/16."
@@ -191,6 +192,7 @@ reports:
       attachedNodes: 0
       joinCidrs:
         - 100.66.0.0/16
+      routesRepliesToNodes: true
       link: 3699
   Vpc/e:
     Accepted: "False Overlap: 10.96.128.0/24 overlaps 10.96.0.0/16 of the Services (NetworkConfig default, spec.serviceCidrs), which was accepted first. Set spec.nodeAttachment.cidrs of this Vpc to a free range, for example 100.65.0.0/16."

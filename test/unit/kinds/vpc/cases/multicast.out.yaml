@@ -65,4 +65,5 @@ reports:
       attachedNodes: 0
       joinCidrs:
         - 100.65.0.0/24
+      routesRepliesToNodes: true
       link: 1317

@@ -163,6 +163,7 @@ reports:
       joinCidrs:
         - 100.64.0.0/16
         - fd00:100:64::/112
+      routesRepliesToNodes: true
       link: 274
   Vpc/by-source-too:
     Accepted: True Accepted

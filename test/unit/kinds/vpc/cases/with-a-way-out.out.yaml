@@ -258,6 +258,7 @@ reports:
       joinCidrs:
         - 100.65.0.0/24
         - fd00:100:65::/112
+      routesRepliesToNodes: true
       link: 1925
   Vpc/by-source:
     Accepted: True Accepted
@@ -271,6 +272,7 @@ reports:
       attachedNodes: 0
       joinCidrs:
         - 100.66.0.0/24
+      routesRepliesToNodes: true
       link: 3882
   Vpc/rerouted:
     Accepted: True Accepted
@@ -284,6 +286,7 @@ reports:
       attachedNodes: 0
       joinCidrs:
         - 100.67.0.0/24
+      routesRepliesToNodes: true
       link: 1644
   Vpc/by-gateway:
     Accepted: True Accepted
