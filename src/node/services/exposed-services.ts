@@ -14,7 +14,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { serviceLinkRanges } from '../../topology/addressing/service-links.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
-import { isOnGateway, keepsClientAddresses } from '../../topology/services/answer-paths.ts';
+import { divertedClients, isOnGateway, keepsClientAddresses } from '../../topology/services/answer-paths.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { relaysOf, throughRelays } from '../../topology/services/relay-ports.ts';
 import { nearest, type ServiceRoute } from '../../topology/services/services.ts';
@@ -67,7 +67,7 @@ function waysOf(
   service: ServiceFacts,
   route: ServiceRoute,
 ): Pick<Forward, 'inside' | 'outside'> {
-  const { link, serviceLink } = world.get('Vpc', vpc) ?? {};
+  const { link, serviceLink, spec = {} } = world.get('Vpc', vpc) ?? {};
   if (link === undefined || serviceLink === undefined) return { inside: 'drop', outside: 'drop' };
   const key = keyOf(service.meta);
   const affine = affinityOf(service, route);
@@ -78,8 +78,8 @@ function waysOf(
   if (!service.externalLocal) return { inside, outside: inside };
   if (!onThisNode.local.every((backend) => keepsClientAddresses(world, node, key, backend)))
     return { inside, outside: orDropped(hidden(targets(local), affine)) };
-  const sources = world
-    .derive(rangesInside, vpc)
+  const diverted = onThisNode.local.flatMap(({ address }) => divertedClients(spec, address));
+  const sources = outermost([...world.derive(rangesInside, vpc), ...diverted])
     .filter(({ family }) => family === route.family)
     .map(formatCidr);
   const to = targets(throughRelays(relays, key, onThisNode, link).local);
