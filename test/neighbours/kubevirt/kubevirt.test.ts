@@ -236,9 +236,17 @@ describe('KubeVirt and Multus', function () {
 
       it('leaves a node that is drained', async () => {
         const { node, pod } = (await interfacesOf(machine)).main;
-        const drain = `kubectl drain ${node} --pod-selector app=${name} --delete-emptydir-data --timeout 8m`;
+        const drain = `kubectl drain ${node} --pod-selector app=${name} --delete-emptydir-data --timeout 3m`;
         await underTraffic(machine, async () => {
-          await shell(cluster, drain).finally(() => kubectl('uncordon', node));
+          // KubeVirt refuses to evict an old pod that a sidecar keeps running.
+          const deleteOldPod = async () => {
+            await wait(`pod/${pod}`, 'condition=Ready=False');
+            await wait(`vmi/${name}`, 'jsonpath={.status.migrationState.completed}=true');
+            await kubectl('delete', `pod/${pod}`);
+          };
+          await Promise.all([shell(cluster, drain), machine.hasSidecar && deleteOldPod()]).finally(() =>
+            kubectl('uncordon', node),
+          );
           await untilLeft(machine, pod);
         });
         await assertReachable(machine);
@@ -246,7 +254,7 @@ describe('KubeVirt and Multus', function () {
 
       it('passes its probe on the new node before the move, and stays when the migration is cancelled', async () => {
         const { main } = await interfacesOf(machine);
-        await kubectl('label', `vmi/${name}`, 'migration=slow');
+        await shell(cluster, 'kubectl apply -f slow-migrations.yaml');
         await underTraffic(machine, async () => {
           const migration = await startMigration(machine);
           await wait(migration, 'jsonpath={.status.phase}=Running');
@@ -258,9 +266,8 @@ describe('KubeVirt and Multus', function () {
           await kubectl('delete', migration, '--wait=false');
           await wait(migration, 'delete');
           await eventually('the IP forgets the target', 60, async () => !(await interfacesOf(machine)).main.migration);
-        });
+        }).finally(() => shell(cluster, 'kubectl delete -f slow-migrations.yaml'));
         assert.equal((await interfacesOf(machine)).main.pod, main.pod);
-        await kubectl('label', `vmi/${name}`, 'migration-');
       });
 
       if (name !== 'db') return;

@@ -1,4 +1,4 @@
-# What the test adds to the guide's objects: a Gateway for floating addresses, a policy, a mirror's sink, and a way to slow a migration down.
+# What the test adds to the guide's objects: a Gateway for floating addresses, a policy, and a mirror's sink.
 {apiVersion: subnetes.io/v1alpha1, kind: ProviderNetwork, metadata: {name: campus}, spec: {uplinks: [{interface: eth1}]}}
 ---
 apiVersion: subnetes.io/v1alpha1
@@ -35,11 +35,3 @@ kind: Pod
 metadata: {name: sink, namespace: office}
 spec:
   containers: [{name: main, image: "registry.k8s.io/e2e-test-images/agnhost:2.63.0"}]
----
-apiVersion: migrations.kubevirt.io/v1alpha1
-kind: MigrationPolicy
-metadata: {name: slow}
-spec:
-  bandwidthPerMigration: 1Mi
-  completionTimeoutPerGiB: 8000
-  selectors: {virtualMachineInstanceSelector: {migration: slow}}
