@@ -39,5 +39,6 @@ export async function muteTargets(
 async function passes({ hostInterface }: Sandbox): Promise<boolean> {
   const flow = [integrationBridge, `in_port=${hostInterface}`];
   const trace = await askProgram('ovs-vswitchd', 'ofproto/trace', patienceMs, flow).catch(() => undefined);
-  return trace !== undefined && !/^ *0\. in_port=.*\n *drop$/m.test(trace);
+  // A mirror's lines can stand between the flow and its action, so OVN's priority for the block counts too (controller/physical.c).
+  return trace !== undefined && !/^ *0\. in_port=(\S+, priority 1000,|.*\n *drop$)/m.test(trace);
 }
