@@ -22,7 +22,12 @@ import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
 import { sequenceCheck } from './sequence-check.ts';
 import { services } from './services.ts';
-import { staleConnectionAttempts, staleMasquerading, untranslatedPodFlows } from './stale-connections.ts';
+import {
+  divertedConnections,
+  staleConnectionAttempts,
+  staleMasquerading,
+  untranslatedPodFlows,
+} from './stale-connections.ts';
 import { standIns } from './stand-ins.ts';
 import { tunnelProbes } from './tunnel-probes.ts';
 import { uplinks } from './uplinks.ts';
@@ -38,6 +43,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   routedGateways,
   services,
   staleConnectionAttempts,
+  divertedConnections,
   staleMasquerading,
   untranslatedPodFlows,
   bgp,

@@ -3,7 +3,10 @@
 import { dirname } from 'node:path';
 import { type Connection, kernelSelector, switchSelector } from '../../../src/kernel/connections.ts';
 import { entriesOf } from '../../../src/model/service-shards.ts';
+import { isInRanges } from '../../../src/net/cidr.ts';
 import { hostPort } from '../../../src/net/text.ts';
+import { customRoutes, divertedReplies, missesReplies } from '../../../src/node/connections/diverted-replies.ts';
+import { internalClients } from '../../../src/node/connections/internal-clients.ts';
 import { isOutdated, movedFloatingAddresses, nodeSnatRules } from '../../../src/node/connections/stale-snat.ts';
 import { removedTcpEndpoints, type TcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
 import { lacksTranslation, translatedDestinations } from '../../../src/node/connections/translated-destinations.ts';
@@ -63,6 +66,29 @@ export function staleMasquerading({ options, node, store, followed, log }: Core)
     },
     stop: () => Promise.all([sweeps.stop(), saved.stop()]),
   };
+}
+
+/** Ends the connections of external clients whose replies a new route leads past the node. Their next packet gets SNAT. */
+export function divertedConnections({ node, store, followed, log }: Core): Task {
+  const sweeps = new Sweeps<'routes'>(async (_changes, signal) => {
+    const diverted = divertedReplies(store.world);
+    if (diverted.size === 0) return 'nothing';
+    const internal = store.world.derive(internalClients, node);
+    const stale: (readonly string[])[] = [];
+    for (const connection of await kernelConnections(['--zone', '0']))
+      if (missesReplies(connection, diverted) && !isInRanges(internal, connection.original.source))
+        stale.push(kernelSelector(connection));
+    await deleteEach(stale, deleteFlows, signal);
+    return stale.length > 0 ? 'suspected' : 'nothing';
+  }, log);
+  followed.add(
+    'custom routes',
+    (world) => world.derive(customRoutes, ''),
+    (routes) => {
+      if (routes.length > 0) sweeps.add('routes');
+    },
+  );
+  return { stop: () => sweeps.stop() };
 }
 
 /** Ends the flows that pods began before a floating address of their Vpc had a target, or before a Service had their destination. */

@@ -143,20 +143,27 @@ describe('clients of a Service with externalTrafficPolicy: Local', function () {
         await kubectl('delete', 'service/outer');
       });
 
-      it("are answered although a policy route redirects the pod's packets to their range", async () => {
+      it("get SNAT, also in running flows, when a policy route redirects the pod's replies", async () => {
+        // A second address, so that the route does not concern the established connections.
+        const other = '172.30.0.241';
         const hop = await cluster.runPod('hop', { node: 'n2', namespace: name });
-        const destinations = [`${client[0]}/32`];
         const route = (policyRoutes: readonly object[] | null) =>
           kubectl('patch', `vpc/${vpc}`, '--type=merge', '-p', JSON.stringify({ spec: { policyRoutes } }));
-        await route([{ name: 'firewall', priority: 1, action: 'Reroute', destinations, nextHops: [hop.ipv4] }]);
-        const keepsAddress = async () => {
-          const flow = new SteadyFlow(outside.netns, 'tcp', node[0]!, nodePort);
-          await untilAnswered([flow], (answer) => answer.startsWith(name)).finally(() => flow.stop());
-          return flow.answer.includes(client[0]!);
-        };
-        await eventually('the client gets SNAT', 30, async () => !(await keepsAddress()));
+        const target = `${balanced[0]}/32`;
+        await outside.from('ip', ['address', 'replace', `${other}/32`, 'dev', 'lo']);
+        await outside.from('ip', ['route', 'add', target, 'via', node[0]!, 'src', other]);
+        const flows = (['tcp', 'udp'] as const).map((each) => new SteadyFlow(outside.netns, each, balanced[0]!, port));
+        try {
+          await untilAnswered(flows, (answer) => answer.includes(other));
+          const destinations = [`${other}/32`];
+          await route([{ name: 'firewall', priority: 1, action: 'Reroute', destinations, nextHops: [hop.ipv4] }]);
+          await untilAnswered(flows, (answer) => answer.startsWith(name) && !answer.includes(other));
+        } finally {
+          await Promise.all(flows.map((each) => each.stop()));
+          await outside.from('ip', ['route', 'delete', target]);
+        }
+        await assertKept();
         await route(null);
-        await eventually('the client keeps its address again', 30, keepsAddress);
       });
 
       it('keep their address when the Subnet leaves through a Gateway, and a policy admits only them', async () => {

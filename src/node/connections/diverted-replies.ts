@@ -1,0 +1,56 @@
+/** Connections that the node forwards without SNAT, and whose replies a new route of the Vpc leads past the node. They need SNAT from now on. */
+
+import type { Connection } from '../../kernel/connections.ts';
+import { claimedAddresses } from '../../model/indexes.ts';
+import { type Cidr, isInRanges } from '../../net/cidr.ts';
+import { cableOf } from '../../net/link-addresses.ts';
+import { hostPort } from '../../net/text.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { divertedClients } from '../../topology/services/answer-paths.ts';
+import { relaysOf } from '../../topology/services/relay-ports.ts';
+import type { AgentInputs } from '../facts.ts';
+import { ipBehindSandbox } from '../pods/sandbox-ip.ts';
+
+/** The ranges of the affected clients, by the address of a pod or by the `address:port` of its relay port. */
+export type DivertedReplies = ReadonlyMap<string, readonly Cidr[]>;
+
+/** The custom routes of all Vpcs. Only a change of these can divert the replies of a running connection. */
+export const customRoutes: Derivation<AgentInputs, readonly object[]> = {
+  name: 'customRoutesOfVpcs',
+  compute: (world) =>
+    world.all('Vpc').flatMap((vpc) => {
+      const { staticRoutes = [], policyRoutes = [] } = world.get('Vpc', vpc)!.spec;
+      return [...staticRoutes, ...policyRoutes].map((route) => ({ vpc, route }));
+    }),
+};
+
+/** The clients that would miss the replies of this node's pods. */
+export function divertedReplies(world: World<AgentInputs>): DivertedReplies {
+  const found = new Map<string, readonly Cidr[]>();
+  for (const ip of world.all('Sandbox').flatMap((key) => ipBehindSandbox(world, key) ?? [])) {
+    const vpc = world.get('Subnet', ip.spec.subnet)?.spec.vpc ?? '';
+    for (const address of claimedAddresses(ip)) {
+      const clients = divertedClients(world.get('Vpc', vpc)?.spec ?? {}, address);
+      if (clients.length > 0) for (const target of targetsOf(world, vpc, address)) found.set(target, clients);
+    }
+  }
+  return found;
+}
+
+/** What the node's DNAT leads to when it keeps the address of a pod's client. */
+function targetsOf(world: World<AgentInputs>, vpc: string, address: string): readonly string[] {
+  if (world.derive(hasNodePorts, vpc)) return [address];
+  const link = world.get('Vpc', vpc)?.link;
+  if (link === undefined) return [];
+  return [...world.derive(relaysOf, vpc, 'exposedServices').values()]
+    .filter((relay) => relay.address === address)
+    .map(({ family, relayPort }) => hostPort(cableOf(link).link[family], relayPort));
+}
+
+/** Whether a connection has DNAT but no SNAT, and comes from one of these clients. */
+export function missesReplies({ original, reply }: Connection, diverted: DivertedReplies): boolean {
+  if (reply.source === original.destination || reply.destination !== original.source) return false;
+  const clients = diverted.get(reply.source) ?? diverted.get(hostPort(reply.source, reply.sourcePort));
+  return clients !== undefined && isInRanges(clients, original.source);
+}
