@@ -84,6 +84,7 @@ table inet subnetes {
   chain forward {
     type filter hook forward priority filter; policy accept;
     udp dport { 4790, 6081 } ct status dnat ip daddr { 192.0.2.11 } drop
+    iifname { "ovn0", "ovn1" } meta mark 42 meta mark set 0
     iifname { "ovn0", "ovn1" } oifname "vpclink*" ct state { established, related } accept
     iifname "ovn0" oifname { "ovn1" } drop
     iifname "ovn1" oifname { "ovn0" } drop
