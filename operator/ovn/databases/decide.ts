@@ -10,7 +10,7 @@
 import { equal } from '../../../src/store/equal.ts';
 import type { NodeView, Wishes } from './nodes.ts';
 import { type Place, sizeOf, wantedPlaces } from './placement.ts';
-import { type Both, both, membersOf, type Plan, type Plans, type Seat } from './plan.ts';
+import { type Both, both, isFileOf, membersOf, type Plan, type Plans, type Seat } from './plan.ts';
 import { idle, isBroken, nextSeats, retired, withPlaces } from './seats.ts';
 import {
   hasLasted,
@@ -73,7 +73,7 @@ const keep: Step = (plan, situation, wanted) => {
     return { ...plan, seats: plan.seats.map((seat) => (broken.includes(seat) ? retired(seat) : seat)) };
   const served = servedOf(plan, situation);
   if (served === undefined) {
-    const wait = hasLostMajority(plan) ? patience.lostMajority : patience.election;
+    const wait = hasLostMajority(plan, situation) ? patience.lostMajority : patience.election;
     return hasLasted(situation, 'unserved', wait) ? { ...plan, phase: 'Stopping' } : plan;
   }
   const { isFilling, ...filled } = plan;
@@ -81,9 +81,17 @@ const keep: Step = (plan, situation, wanted) => {
   return { ...(isFilled ? filled : plan), seats: nextSeats(plan, situation, served, wanted) };
 };
 
-/** Whether the members are too few to elect a leader without the retired servers. */
-const hasLostMajority = (plan: Plan): boolean =>
-  membersOf(plan).length <= plan.seats.filter(({ state, server }) => state === 'retired' && server).length;
+/** Whether too few servers are left to elect a leader. A retired server votes for as long as it runs with its file and its address. */
+function hasLostMajority(plan: Plan, situation: Situation): boolean {
+  const stillVotes = (seat: Seat): boolean => {
+    const report = recent(situation, seat.node);
+    const hasAddress = situation.nodes.get(seat.node)?.address === seat.address;
+    return hasAddress && report?.isRunning === true && isFileOf(plan, seat, report.file) && report.file.hasRows;
+  };
+  const leaving = plan.seats.filter(({ state, server }) => state === 'retired' && server);
+  const voters = leaving.filter(stillVotes).length;
+  return membersOf(plan).length + voters <= leaving.length - voters;
+}
 
 /** The plan does not change in this phase, so each confirmation stays valid. */
 const awaitStop: Step = (plan, situation, wanted) => {

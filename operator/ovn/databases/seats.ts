@@ -6,6 +6,7 @@
  *
  * A seat becomes idle only when its member has confirmed that it runs no server. So the plan knows every server that may run.
  */
+import { equal } from '../../../src/store/equal.ts';
 import type { Place } from './placement.ts';
 import { belongs, isFileOf, isServerOf, type Plan, type Seat, strangers } from './plan.ts';
 import {
@@ -46,7 +47,14 @@ export function nextSeats(plan: Plan, situation: Situation, served: Served, want
   const placeOf = (seat: Seat): Place | undefined => wanted.find(({ name }) => name === seat.node);
   // Dead servers go first: each makes the majority larger, and a new server may have its address.
   const isClean = strangers(plan, served).length === 0;
+  // A follower still calls itself connected for one election timer after its leader has left. A follower whose log lacks the last removal
+  // can't win an election, so it could not take over from the next server that leaves.
+  const isUpToDate = (node: string): boolean => {
+    const raft = recent(situation, node)?.raft;
+    return raft?.term === served.term && equal(raft.servers, served.servers);
+  };
   const isWell = ({ name }: Place): boolean =>
+    isUpToDate(name) &&
     plan.seats.some((seat) => seat.node === name && seat.state === 'member' && isConnected(plan, situation, seat));
   // One at a time, and only when all that should be there serve.
   const leaver =

@@ -26,7 +26,7 @@ export interface Situation extends Sight {
 export const patience = {
   /** For a report. */
   report: 15_000,
-  /** For a leader, when too few members are left to elect one. It covers an election, in case a retired server still votes. */
+  /** For a leader, when too few servers are left to elect one. */
   lostMajority: 10_000,
   /** For a leader, when enough members are there. */
   election: 120_000,

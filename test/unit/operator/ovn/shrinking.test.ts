@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict';
+import { decide } from '../../../../operator/ovn/databases/decide.ts';
+import { both, type RaftState, type Report, type SeatState } from '../../../../operator/ovn/databases/plan.ts';
+import { patience, type Situation } from '../../../../operator/ovn/databases/situation.ts';
+
+const serverOf = (node: string) => ({ server: `00${node}`, address: `192.0.2.${node.slice(1)}` });
+const names = ['n1', 'n2'];
+const follower: RaftState = { isConnected: true, isLeader: false, term: 3, servers: names.map(serverOf) };
+const leader = { ...follower, isLeader: true };
+const leaderless = { ...follower, isConnected: false };
+
+/** The next plan, when only n1 should stay. */
+function next(stateOfN2: SeatState, reports: Record<string, Partial<Report>>, unservedMs?: number) {
+  const seats = names.map((node) => ({ node, ...serverOf(node), state: node === 'n2' ? stateOfN2 : 'member' }));
+  const healthy = { zone: undefined, isEligible: true, isDown: false, isDraining: false };
+  const situation: Situation = {
+    nodes: new Map(names.map((name) => [name, { name, ...serverOf(name), ...healthy, isNamed: name === 'n1' }])),
+    reports: new Map(
+      names.map((node) => {
+        const file = { ...serverOf(node), cluster: 'c', hasRows: true };
+        return [node, { node, beat: '', revision: 1, isRunning: true, file, ...reports[node] }];
+      }),
+    ),
+    heard: new Set(names),
+    hasNetwork: true,
+    lasted: new Map(unservedMs === undefined ? [] : [['unserved', unservedMs]]),
+  };
+  const plans = { size: 1, ...both(() => ({ revision: 1, phase: 'Serving' as const, cluster: 'c', seats })) };
+  return decide(
+    plans,
+    { nodes: ['n1'], selector: undefined },
+    both(() => situation),
+    2,
+  ).northbound;
+}
+
+describe('a bundled database that shrinks from two servers to one', () => {
+  it('keeps its leader until the remaining server has seen the previous removal', () => {
+    const stateOfLeader = (raft: RaftState) => next('member', { n1: { raft }, n2: { raft: leader } }).seats[1]?.state;
+    assert.equal(stateOfLeader({ ...follower, term: 2 }), 'member');
+    assert.equal(stateOfLeader({ ...follower, servers: [...names, 'n3'].map(serverOf) }), 'member');
+    assert.equal(stateOfLeader(follower), 'retired');
+  });
+
+  it('gets the full time for an election while the leaving server still votes', () => {
+    const reports = { n1: { raft: leaderless }, n2: { raft: leaderless } };
+    assert.equal(next('retired', reports, patience.election - 1).phase, 'Serving');
+    assert.equal(next('retired', reports, patience.election).phase, 'Stopping');
+  });
+
+  it('is rebuilt early if the leaving server has lost its file', () => {
+    const reports = { n1: { raft: leaderless }, n2: { file: undefined, isRunning: false } };
+    assert.equal(next('retired', reports, patience.lostMajority).phase, 'Stopping');
+  });
+});
