@@ -90,6 +90,12 @@ spec:
                 mirroring:
                   nodeInterfaces: Denied
               properties:
+                role:
+                  type: string
+                  description: With Primary, Subnetes is the cluster's network plugin. With Secondary, another plugin keeps eth0 and Services, and Subnetes only gives pods additional interfaces. The default is Primary. You can't change the role of an installation.
+                  enum:
+                    - Primary
+                    - Secondary
                 encapsulation:
                   type: string
                   description: The encapsulation of the tunnels between nodes.
@@ -243,7 +249,7 @@ spec:
                   maximum: 9216
                 podCidrs:
                   type: array
-                  description: The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet.
+                  description: The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. If spec.role is Secondary, these are the pod ranges of the other network plugin, which no Subnet may overlap.
                   default:
                     - 10.244.0.0/16
                     - fd00:10:244::/64
@@ -717,6 +723,9 @@ spec:
                 - rule: "!has(self.podCidrs) || !has(self.serviceCidrs) || !(self.podCidrs + self.serviceCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.serviceCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .podCidrs
                   message: "overlaps serviceCidrs: choose ranges that have no address in common"
+                - rule: "(has(self.role) ? self.role : 'Primary') == (has(oldSelf.role) ? oldSelf.role : 'Primary')"
+                  fieldPath: .role
+                  message: "can't be changed, and a missing role means Primary: write the role that the NetworkConfig has now, or uninstall Subnetes and install it in the other role"
                 - rule: "!has(self.hybridOverlay) || self.hybridOverlay.port != 4789 || self.encapsulation != 'VXLAN'"
                   fieldPath: .hybridOverlay
                   message: "needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port"

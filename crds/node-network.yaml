@@ -474,6 +474,12 @@ spec:
                 bandwidthPlugin:
                   type: boolean
                   description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
+                dropIn:
+                  type: string
+                  description: Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
+                  enum:
+                    - Installed
+                    - Unsupported
                 privateProbes:
                   type: string
                   description: A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.

@@ -1,5 +1,5 @@
 /** The agent's flags. docs/reference/flags.md has the same table; test/unit/operator/process/flags.test.ts compares them. */
-import { commonFlags, type Flags, nodeFlags } from '../process/index.ts';
+import { commonFlags, type Flags, nodeFlags, roleFlags } from '../process/index.ts';
 
 /** What `agent --help` shows and `main.ts` reads. */
 export const agentFlags = {
@@ -7,6 +7,7 @@ export const agentFlags = {
   example: '--kubeconfig=agent.conf --node=n1',
   options: {
     ...commonFlags,
+    ...roleFlags,
     ...nodeFlags,
     'cni-socket': {
       type: 'string',

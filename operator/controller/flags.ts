@@ -1,5 +1,5 @@
 /** The controller's flags. docs/reference/flags.md has the same table; test/unit/operator/process/flags.test.ts compares them. */
-import { commonFlags, databaseFlags, type Flags } from '../process/index.ts';
+import { commonFlags, databaseFlags, type Flags, roleFlags } from '../process/index.ts';
 
 /** What `controller --help` shows and `main.ts` reads. */
 export const controllerFlags = {
@@ -7,6 +7,7 @@ export const controllerFlags = {
   example: '--kubeconfig=admin.conf --northbound=unix:/run/ovn/ovnnb_db.sock --southbound=unix:/run/ovn/ovnsb_db.sock',
   options: {
     ...commonFlags,
+    ...roleFlags,
     ...databaseFlags,
     'lease-namespace': {
       type: 'string',

@@ -10370,6 +10370,12 @@ spec:
                 bandwidthPlugin:
                   type: boolean
                   description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
+                dropIn:
+                  type: string
+                  description: Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
+                  enum:
+                    - Installed
+                    - Unsupported
                 privateProbes:
                   type: string
                   description: A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
@@ -11277,6 +11283,12 @@ spec:
                 mirroring:
                   nodeInterfaces: Denied
               properties:
+                role:
+                  type: string
+                  description: With Primary, Subnetes is the cluster's network plugin. With Secondary, another plugin keeps eth0 and Services, and Subnetes only gives pods additional interfaces. The default is Primary. You can't change the role of an installation.
+                  enum:
+                    - Primary
+                    - Secondary
                 encapsulation:
                   type: string
                   description: The encapsulation of the tunnels between nodes.
@@ -11430,7 +11442,7 @@ spec:
                   maximum: 9216
                 podCidrs:
                   type: array
-                  description: The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet.
+                  description: The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. If spec.role is Secondary, these are the pod ranges of the other network plugin, which no Subnet may overlap.
                   default:
                     - 10.244.0.0/16
                     - fd00:10:244::/64
@@ -11904,6 +11916,9 @@ spec:
                 - rule: "!has(self.podCidrs) || !has(self.serviceCidrs) || !(self.podCidrs + self.serviceCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.serviceCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))"
                   fieldPath: .podCidrs
                   message: "overlaps serviceCidrs: choose ranges that have no address in common"
+                - rule: "(has(self.role) ? self.role : 'Primary') == (has(oldSelf.role) ? oldSelf.role : 'Primary')"
+                  fieldPath: .role
+                  message: "can't be changed, and a missing role means Primary: write the role that the NetworkConfig has now, or uninstall Subnetes and install it in the other role"
                 - rule: "!has(self.hybridOverlay) || self.hybridOverlay.port != 4789 || self.encapsulation != 'VXLAN'"
                   fieldPath: .hybridOverlay
                   message: "needs UDP port 4789, and so does encapsulation VXLAN: write encapsulation: Geneve, or another hybridOverlay.port"

@@ -3,4 +3,5 @@ export { commonFlags, databaseFlags, type Flags, type FlagsPlace, nodeFlags, rea
 export { type Check, type HealthOptions, HealthServer } from './health.ts';
 export { createLog, type LogOptions } from './log.ts';
 export { createMetrics, type Metrics } from './metrics.ts';
+export { readRole, roleFlags } from './role-flag.ts';
 export { onShutdown, type ProcessSignals, type Shutdown, type ShutdownOptions } from './shutdown.ts';

@@ -84,6 +84,27 @@ export const reasonEntries = [
     cure: 'Change the field that the message names.',
   },
   {
+    reason: 'NotPrimary',
+    type: 'Accepted',
+    status: 'False',
+    endedBy: 'person',
+    traits: ['stallsAtOnce'],
+    meaning:
+      "The object asks for a feature that Subnetes has only as the cluster's primary network plugin, and the NetworkConfig has the role Secondary.",
+    cure: 'Use the alternative that the message names.',
+  },
+  {
+    reason: 'RoleMismatch',
+    type: 'Accepted',
+    status: 'False',
+    kinds: ['NetworkConfig', 'NodeNetwork'],
+    endedBy: 'person',
+    traits: ['stallsAtOnce'],
+    meaning:
+      'The controller or an agent was started with another role than the installation has, and therefore changes nothing.',
+    cure: "Create the NetworkConfig again with the installation's role, or apply the installation's manifests again with that role.",
+  },
+  {
     reason: 'ASNConflict',
     type: 'Accepted',
     status: 'False',
@@ -1548,6 +1569,17 @@ export const reasonEntries = [
     endedBy: 'time',
     meaning: 'A Node or its agent is not ready, so the last report of that agent may be outdated.',
     cure: "Check the state of the Node, and of the Subnetes agent's pod on that Node.",
+  },
+  {
+    reason: 'DropInUnsupported',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NodeNetwork', 'NetworkAttachment'],
+    endedBy: 'person',
+    traits: ['fromNodes', 'hasTunnels'],
+    meaning:
+      "A node's container runtime does not call Subnetes after the other network plugin, so pods on that node start without the interfaces of NetworkAttachments with provision: WithPod.",
+    cure: 'Write provision: OnRequest and request the interface through Multus, or remove the cause that the NodeNetwork names.',
   },
 ] as const satisfies readonly ReasonEntry[];
 

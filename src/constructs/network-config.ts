@@ -10,6 +10,10 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface NetworkConfigSpecProps {
   /**
+   * With Primary, Subnetes is the cluster's network plugin. With Secondary, another plugin keeps eth0 and Services, and Subnetes only gives pods additional interfaces. The default is Primary. You can't change the role of an installation.
+   */
+  readonly role?: 'Primary' | 'Secondary';
+  /**
    * The encapsulation of the tunnels between nodes. Default: "Geneve".
    */
   readonly encapsulation?: 'Geneve' | 'VXLAN';
@@ -30,7 +34,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly mtu?: number;
   /**
-   * The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
+   * The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. If spec.role is Secondary, these are the pod ranges of the other network plugin, which no Subnet may overlap. Default: ["10.244.0.0/16","fd00:10:244::/64"].
    */
   readonly podCidrs?: readonly string[];
   /**

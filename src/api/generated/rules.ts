@@ -1675,6 +1675,14 @@ const tree161: RuleTree = {
       message: 'overlaps joinCidrs: choose ranges that have no address in common',
     },
   ],
+  changes: [
+    {
+      rule: "(has(self.role) ? self.role : 'Primary') == (has(oldSelf.role) ? oldSelf.role : 'Primary')",
+      fieldPath: '.role',
+      message:
+        "can't be changed, and a missing role means Primary: write the role that the NetworkConfig has now, or uninstall Subnetes and install it in the other role",
+    },
+  ],
   fields: {
     hybridOverlay: tree152,
     clusterName: tree153,

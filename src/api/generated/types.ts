@@ -3234,6 +3234,10 @@ export interface NodeNetworkStatus {
    */
   readonly bandwidthPlugin?: boolean;
   /**
+   * Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
+   */
+  readonly dropIn?: 'Installed' | 'Unsupported';
+  /**
    * A node has no route into a private Vpc (a Vpc without nodeAttachment). The value Supported means that the kubelet's probes can still reach the pods of private Vpcs. Any other value says why the probes cannot reach them. The field is present only while the node runs a pod that is in a private Vpc and has probes.
    */
   readonly privateProbes?: 'Supported' | 'KubeletNotFound' | 'CgroupV1' | 'SocketMatchMissing';
@@ -3792,6 +3796,10 @@ export interface NodeFlowsStatus {
  */
 export interface NetworkConfigSpec {
   /**
+   * With Primary, Subnetes is the cluster's network plugin. With Secondary, another plugin keeps eth0 and Services, and Subnetes only gives pods additional interfaces. The default is Primary. You can't change the role of an installation.
+   */
+  readonly role?: 'Primary' | 'Secondary';
+  /**
    * The encapsulation of the tunnels between nodes. Default: "Geneve".
    */
   readonly encapsulation: 'Geneve' | 'VXLAN';
@@ -3812,7 +3820,7 @@ export interface NetworkConfigSpec {
    */
   readonly mtu?: number;
   /**
-   * The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. Default: ["10.244.0.0/16","fd00:10:244::/64"].
+   * The initial ranges of the Subnet named default, at most one for IPv4 and one for IPv6. The controller reads them only when it creates that Subnet. To widen them or add an address family later, edit spec.cidrs of the Subnet. If spec.role is Secondary, these are the pod ranges of the other network plugin, which no Subnet may overlap. Default: ["10.244.0.0/16","fd00:10:244::/64"].
    */
   readonly podCidrs: readonly string[];
   /**

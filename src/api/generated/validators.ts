@@ -36807,6 +36807,7 @@ const schema32 = {
     spec: {
       type: 'object',
       properties: {
+        role: { type: 'string', enum: ['Primary', 'Secondary'] },
         encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
         encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
         hybridOverlay: {
@@ -37190,12 +37191,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.encapsulation !== undefined) {
-          const data4 = data3.encapsulation;
+        if (data3.role !== undefined) {
+          const data4 = data3.role;
           if (typeof data4 !== 'string') {
             const err13 = {
-              instancePath: instancePath + '/spec/encapsulation',
-              schemaPath: '#/properties/spec/properties/encapsulation/type',
+              instancePath: instancePath + '/spec/role',
+              schemaPath: '#/properties/spec/properties/role/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -37207,12 +37208,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data4 === 'Geneve' || data4 === 'VXLAN')) {
+          if (!(data4 === 'Primary' || data4 === 'Secondary')) {
             const err14 = {
-              instancePath: instancePath + '/spec/encapsulation',
-              schemaPath: '#/properties/spec/properties/encapsulation/enum',
+              instancePath: instancePath + '/spec/role',
+              schemaPath: '#/properties/spec/properties/role/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.encapsulation.enum },
+              params: { allowedValues: schema32.properties.spec.properties.role.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -37223,12 +37224,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.encryption !== undefined) {
-          const data5 = data3.encryption;
+        if (data3.encapsulation !== undefined) {
+          const data5 = data3.encapsulation;
           if (typeof data5 !== 'string') {
             const err15 = {
-              instancePath: instancePath + '/spec/encryption',
-              schemaPath: '#/properties/spec/properties/encryption/type',
+              instancePath: instancePath + '/spec/encapsulation',
+              schemaPath: '#/properties/spec/properties/encapsulation/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -37240,12 +37241,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data5 === 'Enabled' || data5 === 'Disabled')) {
+          if (!(data5 === 'Geneve' || data5 === 'VXLAN')) {
             const err16 = {
-              instancePath: instancePath + '/spec/encryption',
-              schemaPath: '#/properties/spec/properties/encryption/enum',
+              instancePath: instancePath + '/spec/encapsulation',
+              schemaPath: '#/properties/spec/properties/encapsulation/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.encryption.enum },
+              params: { allowedValues: schema32.properties.spec.properties.encapsulation.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -37256,11 +37257,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.encryption !== undefined) {
+          const data6 = data3.encryption;
+          if (typeof data6 !== 'string') {
+            const err17 = {
+              instancePath: instancePath + '/spec/encryption',
+              schemaPath: '#/properties/spec/properties/encryption/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err17];
+            } else {
+              vErrors.push(err17);
+            }
+            errors++;
+          }
+          if (!(data6 === 'Enabled' || data6 === 'Disabled')) {
+            const err18 = {
+              instancePath: instancePath + '/spec/encryption',
+              schemaPath: '#/properties/spec/properties/encryption/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.encryption.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err18];
+            } else {
+              vErrors.push(err18);
+            }
+            errors++;
+          }
+        }
         if (data3.hybridOverlay !== undefined) {
-          const data6 = data3.hybridOverlay;
-          if (data6 && typeof data6 == 'object' && !Array.isArray(data6)) {
-            if (data6.subnet === undefined) {
-              const err17 = {
+          const data7 = data3.hybridOverlay;
+          if (data7 && typeof data7 == 'object' && !Array.isArray(data7)) {
+            if (data7.subnet === undefined) {
+              const err19 = {
                 instancePath: instancePath + '/spec/hybridOverlay',
                 schemaPath: '#/properties/spec/properties/hybridOverlay/required',
                 keyword: 'required',
@@ -37268,14 +37302,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'subnet' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err17];
+                vErrors = [err19];
               } else {
-                vErrors.push(err17);
+                vErrors.push(err19);
               }
               errors++;
             }
-            if (data6.port === undefined) {
-              const err18 = {
+            if (data7.port === undefined) {
+              const err20 = {
                 instancePath: instancePath + '/spec/hybridOverlay',
                 schemaPath: '#/properties/spec/properties/hybridOverlay/required',
                 keyword: 'required',
@@ -37283,13 +37317,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'port' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err18];
+                vErrors = [err20];
               } else {
-                vErrors.push(err18);
+                vErrors.push(err20);
               }
               errors++;
             }
-            for (const key2 in data6) {
+            for (const key2 in data7) {
               if (
                 !(
                   key2 === 'agent' ||
@@ -37300,45 +37334,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key2 === 'clearTraffic'
                 )
               ) {
-                const err19 = {
+                const err21 = {
                   instancePath: instancePath + '/spec/hybridOverlay',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key2 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err19];
-                } else {
-                  vErrors.push(err19);
-                }
-                errors++;
-              }
-            }
-            if (data6.agent !== undefined) {
-              const data7 = data6.agent;
-              if (typeof data7 !== 'string') {
-                const err20 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/agent',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err20];
-                } else {
-                  vErrors.push(err20);
-                }
-                errors++;
-              }
-              if (!(data7 === 'Flannel' || data7 === 'OVNKubernetes')) {
-                const err21 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/agent',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.agent.enum },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err21];
@@ -37348,31 +37349,30 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data6.subnet !== undefined) {
-              const data8 = data6.subnet;
-              if (typeof data8 === 'string') {
-                if (data8.length > 63) {
-                  const err22 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/subnet',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 63 },
-                    message: 'must NOT have more than 63 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err22];
-                  } else {
-                    vErrors.push(err22);
-                  }
-                  errors++;
-                }
-              } else {
-                const err23 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/subnet',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/type',
+            if (data7.agent !== undefined) {
+              const data8 = data7.agent;
+              if (typeof data8 !== 'string') {
+                const err22 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/agent',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err22];
+                } else {
+                  vErrors.push(err22);
+                }
+                errors++;
+              }
+              if (!(data8 === 'Flannel' || data8 === 'OVNKubernetes')) {
+                const err23 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/agent',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/agent/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.agent.enum },
+                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err23];
@@ -37382,10 +37382,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data6.vni !== undefined) {
-              const data9 = data6.vni;
-              if (!(typeof data9 == 'number' && !(data9 % 1) && !isNaN(data9) && isFinite(data9))) {
-                const err24 = {
+            if (data7.subnet !== undefined) {
+              const data9 = data7.subnet;
+              if (typeof data9 === 'string') {
+                if (data9.length > 63) {
+                  const err24 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/subnet',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 63 },
+                    message: 'must NOT have more than 63 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err24];
+                  } else {
+                    vErrors.push(err24);
+                  }
+                  errors++;
+                }
+              } else {
+                const err25 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/subnet',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/subnet/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err25];
+                } else {
+                  vErrors.push(err25);
+                }
+                errors++;
+              }
+            }
+            if (data7.vni !== undefined) {
+              const data10 = data7.vni;
+              if (!(typeof data10 == 'number' && !(data10 % 1) && !isNaN(data10) && isFinite(data10))) {
+                const err26 = {
                   instancePath: instancePath + '/spec/hybridOverlay/vni',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/type',
                   keyword: 'type',
@@ -37393,15 +37427,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err24];
+                  vErrors = [err26];
                 } else {
-                  vErrors.push(err24);
+                  vErrors.push(err26);
                 }
                 errors++;
               }
-              if (typeof data9 == 'number' && isFinite(data9)) {
-                if (data9 > 16777215 || isNaN(data9)) {
-                  const err25 = {
+              if (typeof data10 == 'number' && isFinite(data10)) {
+                if (data10 > 16777215 || isNaN(data10)) {
+                  const err27 = {
                     instancePath: instancePath + '/spec/hybridOverlay/vni',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/maximum',
                     keyword: 'maximum',
@@ -37409,54 +37443,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 16777215',
                   };
                   if (vErrors === null) {
-                    vErrors = [err25];
+                    vErrors = [err27];
                   } else {
-                    vErrors.push(err25);
+                    vErrors.push(err27);
                   }
                   errors++;
                 }
-                if (data9 < 1 || isNaN(data9)) {
-                  const err26 = {
+                if (data10 < 1 || isNaN(data10)) {
+                  const err28 = {
                     instancePath: instancePath + '/spec/hybridOverlay/vni',
                     schemaPath: '#/properties/spec/properties/hybridOverlay/properties/vni/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 1 },
                     message: 'must be >= 1',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err26];
-                  } else {
-                    vErrors.push(err26);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data6.port !== undefined) {
-              const data10 = data6.port;
-              if (!(typeof data10 == 'number' && !(data10 % 1) && !isNaN(data10) && isFinite(data10))) {
-                const err27 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/port',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err27];
-                } else {
-                  vErrors.push(err27);
-                }
-                errors++;
-              }
-              if (typeof data10 == 'number' && isFinite(data10)) {
-                if (data10 > 65535 || isNaN(data10)) {
-                  const err28 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/port',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 65535 },
-                    message: 'must be <= 65535',
                   };
                   if (vErrors === null) {
                     vErrors = [err28];
@@ -37465,33 +37464,33 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data10 < 1 || isNaN(data10)) {
-                  const err29 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/port',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1 },
-                    message: 'must be >= 1',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err29];
-                  } else {
-                    vErrors.push(err29);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data6.endpoints !== undefined) {
-              const data11 = data6.endpoints;
-              if (Array.isArray(data11)) {
-                if (data11.length > 64) {
+            if (data7.port !== undefined) {
+              const data11 = data7.port;
+              if (!(typeof data11 == 'number' && !(data11 % 1) && !isNaN(data11) && isFinite(data11))) {
+                const err29 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/port',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err29];
+                } else {
+                  vErrors.push(err29);
+                }
+                errors++;
+              }
+              if (typeof data11 == 'number' && isFinite(data11)) {
+                if (data11 > 65535 || isNaN(data11)) {
                   const err30 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 64 },
-                    message: 'must NOT have more than 64 items',
+                    instancePath: instancePath + '/spec/hybridOverlay/port',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 65535 },
+                    message: 'must be <= 65535',
                   };
                   if (vErrors === null) {
                     vErrors = [err30];
@@ -37500,13 +37499,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data11.length < 1) {
+                if (data11 < 1 || isNaN(data11)) {
                   const err31 = {
-                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
-                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
+                    instancePath: instancePath + '/spec/hybridOverlay/port',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/port/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1 },
+                    message: 'must be >= 1',
                   };
                   if (vErrors === null) {
                     vErrors = [err31];
@@ -37515,47 +37514,52 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                const len0 = data11.length;
+              }
+            }
+            if (data7.endpoints !== undefined) {
+              const data12 = data7.endpoints;
+              if (Array.isArray(data12)) {
+                if (data12.length > 64) {
+                  const err32 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err32];
+                  } else {
+                    vErrors.push(err32);
+                  }
+                  errors++;
+                }
+                if (data12.length < 1) {
+                  const err33 = {
+                    instancePath: instancePath + '/spec/hybridOverlay/endpoints',
+                    schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err33];
+                  } else {
+                    vErrors.push(err33);
+                  }
+                  errors++;
+                }
+                const len0 = data12.length;
                 for (let i0 = 0; i0 < len0; i0++) {
-                  const data12 = data11[i0];
-                  if (data12 && typeof data12 == 'object' && !Array.isArray(data12)) {
-                    if (data12.name === undefined) {
-                      const err32 = {
+                  const data13 = data12[i0];
+                  if (data13 && typeof data13 == 'object' && !Array.isArray(data13)) {
+                    if (data13.name === undefined) {
+                      const err34 = {
                         instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
                         params: { missingProperty: 'name' },
                         message: "must have required property '" + 'name' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err32];
-                      } else {
-                        vErrors.push(err32);
-                      }
-                      errors++;
-                    }
-                    if (data12.address === undefined) {
-                      const err33 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
-                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'address' },
-                        message: "must have required property '" + 'address' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err33];
-                      } else {
-                        vErrors.push(err33);
-                      }
-                      errors++;
-                    }
-                    if (data12.mac === undefined) {
-                      const err34 = {
-                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
-                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'mac' },
-                        message: "must have required property '" + 'mac' + "'",
                       };
                       if (vErrors === null) {
                         vErrors = [err34];
@@ -37564,13 +37568,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    if (data12.cidrs === undefined) {
+                    if (data13.address === undefined) {
                       const err35 = {
                         instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
                         schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
                         keyword: 'required',
-                        params: { missingProperty: 'cidrs' },
-                        message: "must have required property '" + 'cidrs' + "'",
+                        params: { missingProperty: 'address' },
+                        message: "must have required property '" + 'address' + "'",
                       };
                       if (vErrors === null) {
                         vErrors = [err35];
@@ -37579,51 +37583,45 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    for (const key3 in data12) {
+                    if (data13.mac === undefined) {
+                      const err36 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'mac' },
+                        message: "must have required property '" + 'mac' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err36];
+                      } else {
+                        vErrors.push(err36);
+                      }
+                      errors++;
+                    }
+                    if (data13.cidrs === undefined) {
+                      const err37 = {
+                        instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
+                        schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'cidrs' },
+                        message: "must have required property '" + 'cidrs' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err37];
+                      } else {
+                        vErrors.push(err37);
+                      }
+                      errors++;
+                    }
+                    for (const key3 in data13) {
                       if (!(key3 === 'name' || key3 === 'address' || key3 === 'mac' || key3 === 'cidrs')) {
-                        const err36 = {
+                        const err38 = {
                           instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key3 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err36];
-                        } else {
-                          vErrors.push(err36);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data12.name !== undefined) {
-                      const data13 = data12.name;
-                      if (typeof data13 === 'string') {
-                        if (data13.length > 63) {
-                          const err37 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
-                            schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err37];
-                          } else {
-                            vErrors.push(err37);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err38 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
-                          schemaPath:
-                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err38];
@@ -37633,17 +37631,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data12.address !== undefined) {
-                      const data14 = data12.address;
+                    if (data13.name !== undefined) {
+                      const data14 = data13.name;
                       if (typeof data14 === 'string') {
-                        if (data14.length > 64) {
+                        if (data14.length > 63) {
                           const err39 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
                             schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/maxLength',
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err39];
@@ -37654,9 +37652,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err40 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/name',
                           schemaPath:
-                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/type',
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/name/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -37669,17 +37667,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data12.mac !== undefined) {
-                      const data15 = data12.mac;
+                    if (data13.address !== undefined) {
+                      const data15 = data13.address;
                       if (typeof data15 === 'string') {
-                        if (data15.length > 32) {
+                        if (data15.length > 64) {
                           const err41 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
                             schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/maxLength',
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err41];
@@ -37690,9 +37688,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err42 = {
-                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/address',
                           schemaPath:
-                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/type',
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/address/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -37705,17 +37703,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data12.cidrs !== undefined) {
-                      const data16 = data12.cidrs;
-                      if (Array.isArray(data16)) {
-                        if (data16.length > 16) {
+                    if (data13.mac !== undefined) {
+                      const data16 = data13.mac;
+                      if (typeof data16 === 'string') {
+                        if (data16.length > 32) {
                           const err43 = {
-                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
                             schemaPath:
-                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err43];
@@ -37724,8 +37722,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        if (data16.length < 1) {
-                          const err44 = {
+                      } else {
+                        const err44 = {
+                          instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/mac',
+                          schemaPath:
+                            '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/mac/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err44];
+                        } else {
+                          vErrors.push(err44);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data13.cidrs !== undefined) {
+                      const data17 = data13.cidrs;
+                      if (Array.isArray(data17)) {
+                        if (data17.length > 16) {
+                          const err45 = {
+                            instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err45];
+                          } else {
+                            vErrors.push(err45);
+                          }
+                          errors++;
+                        }
+                        if (data17.length < 1) {
+                          const err46 = {
                             instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
                             schemaPath:
                               '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/minItems',
@@ -37734,18 +37768,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have fewer than 1 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err44];
+                            vErrors = [err46];
                           } else {
-                            vErrors.push(err44);
+                            vErrors.push(err46);
                           }
                           errors++;
                         }
-                        const len1 = data16.length;
+                        const len1 = data17.length;
                         for (let i1 = 0; i1 < len1; i1++) {
-                          const data17 = data16[i1];
-                          if (typeof data17 === 'string') {
-                            if (data17.length > 64) {
-                              const err45 = {
+                          const data18 = data17[i1];
+                          if (typeof data18 === 'string') {
+                            if (data18.length > 64) {
+                              const err47 = {
                                 instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs/' + i1,
                                 schemaPath:
                                   '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/maxLength',
@@ -37754,14 +37788,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 64 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err45];
+                                vErrors = [err47];
                               } else {
-                                vErrors.push(err45);
+                                vErrors.push(err47);
                               }
                               errors++;
                             }
                           } else {
-                            const err46 = {
+                            const err48 = {
                               instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs/' + i1,
                               schemaPath:
                                 '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/items/type',
@@ -37770,15 +37804,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err46];
+                              vErrors = [err48];
                             } else {
-                              vErrors.push(err46);
+                              vErrors.push(err48);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err47 = {
+                        const err49 = {
                           instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0 + '/cidrs',
                           schemaPath:
                             '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/properties/cidrs/type',
@@ -37787,15 +37821,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err47];
+                          vErrors = [err49];
                         } else {
-                          vErrors.push(err47);
+                          vErrors.push(err49);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err48 = {
+                    const err50 = {
                       instancePath: instancePath + '/spec/hybridOverlay/endpoints/' + i0,
                       schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/items/type',
                       keyword: 'type',
@@ -37803,55 +37837,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err48];
+                      vErrors = [err50];
                     } else {
-                      vErrors.push(err48);
+                      vErrors.push(err50);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err49 = {
+                const err51 = {
                   instancePath: instancePath + '/spec/hybridOverlay/endpoints',
                   schemaPath: '#/properties/spec/properties/hybridOverlay/properties/endpoints/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err49];
-                } else {
-                  vErrors.push(err49);
-                }
-                errors++;
-              }
-            }
-            if (data6.clearTraffic !== undefined) {
-              const data18 = data6.clearTraffic;
-              if (typeof data18 !== 'string') {
-                const err50 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err50];
-                } else {
-                  vErrors.push(err50);
-                }
-                errors++;
-              }
-              if (!(data18 === 'Allowed' || data18 === 'Denied')) {
-                const err51 = {
-                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
-                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err51];
@@ -37861,47 +37860,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data7.clearTraffic !== undefined) {
+              const data19 = data7.clearTraffic;
+              if (typeof data19 !== 'string') {
+                const err52 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err52];
+                } else {
+                  vErrors.push(err52);
+                }
+                errors++;
+              }
+              if (!(data19 === 'Allowed' || data19 === 'Denied')) {
+                const err53 = {
+                  instancePath: instancePath + '/spec/hybridOverlay/clearTraffic',
+                  schemaPath: '#/properties/spec/properties/hybridOverlay/properties/clearTraffic/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.hybridOverlay.properties.clearTraffic.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err53];
+                } else {
+                  vErrors.push(err53);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err52 = {
+            const err54 = {
               instancePath: instancePath + '/spec/hybridOverlay',
               schemaPath: '#/properties/spec/properties/hybridOverlay/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err52];
-            } else {
-              vErrors.push(err52);
-            }
-            errors++;
-          }
-        }
-        if (data3.clusterName !== undefined) {
-          const data19 = data3.clusterName;
-          if (typeof data19 === 'string') {
-            if (data19.length > 63) {
-              const err53 = {
-                instancePath: instancePath + '/spec/clusterName',
-                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
-                keyword: 'maxLength',
-                params: { limit: 63 },
-                message: 'must NOT have more than 63 characters',
-              };
-              if (vErrors === null) {
-                vErrors = [err53];
-              } else {
-                vErrors.push(err53);
-              }
-              errors++;
-            }
-          } else {
-            const err54 = {
-              instancePath: instancePath + '/spec/clusterName',
-              schemaPath: '#/properties/spec/properties/clusterName/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err54];
@@ -37911,10 +37911,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.clusterName !== undefined) {
+          const data20 = data3.clusterName;
+          if (typeof data20 === 'string') {
+            if (data20.length > 63) {
+              const err55 = {
+                instancePath: instancePath + '/spec/clusterName',
+                schemaPath: '#/properties/spec/properties/clusterName/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err55];
+              } else {
+                vErrors.push(err55);
+              }
+              errors++;
+            }
+          } else {
+            const err56 = {
+              instancePath: instancePath + '/spec/clusterName',
+              schemaPath: '#/properties/spec/properties/clusterName/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err56];
+            } else {
+              vErrors.push(err56);
+            }
+            errors++;
+          }
+        }
         if (data3.mtu !== undefined) {
-          const data20 = data3.mtu;
-          if (!(typeof data20 == 'number' && !(data20 % 1) && !isNaN(data20) && isFinite(data20))) {
-            const err55 = {
+          const data21 = data3.mtu;
+          if (!(typeof data21 == 'number' && !(data21 % 1) && !isNaN(data21) && isFinite(data21))) {
+            const err57 = {
               instancePath: instancePath + '/spec/mtu',
               schemaPath: '#/properties/spec/properties/mtu/type',
               keyword: 'type',
@@ -37922,55 +37956,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err55];
+              vErrors = [err57];
             } else {
-              vErrors.push(err55);
+              vErrors.push(err57);
             }
             errors++;
           }
-          if (typeof data20 == 'number' && isFinite(data20)) {
-            if (data20 > 9216 || isNaN(data20)) {
-              const err56 = {
+          if (typeof data21 == 'number' && isFinite(data21)) {
+            if (data21 > 9216 || isNaN(data21)) {
+              const err58 = {
                 instancePath: instancePath + '/spec/mtu',
                 schemaPath: '#/properties/spec/properties/mtu/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 9216 },
                 message: 'must be <= 9216',
-              };
-              if (vErrors === null) {
-                vErrors = [err56];
-              } else {
-                vErrors.push(err56);
-              }
-              errors++;
-            }
-            if (data20 < 1280 || isNaN(data20)) {
-              const err57 = {
-                instancePath: instancePath + '/spec/mtu',
-                schemaPath: '#/properties/spec/properties/mtu/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1280 },
-                message: 'must be >= 1280',
-              };
-              if (vErrors === null) {
-                vErrors = [err57];
-              } else {
-                vErrors.push(err57);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.podCidrs !== undefined) {
-          const data21 = data3.podCidrs;
-          if (Array.isArray(data21)) {
-            if (data21.length > 2) {
-              const err58 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 2 },
-                message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
                 vErrors = [err58];
@@ -37979,13 +37978,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data21.length < 1) {
+            if (data21 < 1280 || isNaN(data21)) {
               const err59 = {
-                instancePath: instancePath + '/spec/podCidrs',
-                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
-                keyword: 'minItems',
-                params: { limit: 1 },
-                message: 'must NOT have fewer than 1 items',
+                instancePath: instancePath + '/spec/mtu',
+                schemaPath: '#/properties/spec/properties/mtu/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1280 },
+                message: 'must be >= 1280',
               };
               if (vErrors === null) {
                 vErrors = [err59];
@@ -37994,12 +37993,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len2 = data21.length;
+          }
+        }
+        if (data3.podCidrs !== undefined) {
+          const data22 = data3.podCidrs;
+          if (Array.isArray(data22)) {
+            if (data22.length > 2) {
+              const err60 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 2 },
+                message: 'must NOT have more than 2 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err60];
+              } else {
+                vErrors.push(err60);
+              }
+              errors++;
+            }
+            if (data22.length < 1) {
+              const err61 = {
+                instancePath: instancePath + '/spec/podCidrs',
+                schemaPath: '#/properties/spec/properties/podCidrs/minItems',
+                keyword: 'minItems',
+                params: { limit: 1 },
+                message: 'must NOT have fewer than 1 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err61];
+              } else {
+                vErrors.push(err61);
+              }
+              errors++;
+            }
+            const len2 = data22.length;
             for (let i2 = 0; i2 < len2; i2++) {
-              const data22 = data21[i2];
-              if (typeof data22 === 'string') {
-                if (data22.length > 64) {
-                  const err60 = {
+              const data23 = data22[i2];
+              if (typeof data23 === 'string') {
+                if (data23.length > 64) {
+                  const err62 = {
                     instancePath: instancePath + '/spec/podCidrs/' + i2,
                     schemaPath: '#/properties/spec/properties/podCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -38007,14 +38041,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err60];
+                    vErrors = [err62];
                   } else {
-                    vErrors.push(err60);
+                    vErrors.push(err62);
                   }
                   errors++;
                 }
               } else {
-                const err61 = {
+                const err63 = {
                   instancePath: instancePath + '/spec/podCidrs/' + i2,
                   schemaPath: '#/properties/spec/properties/podCidrs/items/type',
                   keyword: 'type',
@@ -38022,15 +38056,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err61];
+                  vErrors = [err63];
                 } else {
-                  vErrors.push(err61);
+                  vErrors.push(err63);
                 }
                 errors++;
               }
             }
           } else {
-            const err62 = {
+            const err64 = {
               instancePath: instancePath + '/spec/podCidrs',
               schemaPath: '#/properties/spec/properties/podCidrs/type',
               keyword: 'type',
@@ -38038,18 +38072,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err62];
+              vErrors = [err64];
             } else {
-              vErrors.push(err62);
+              vErrors.push(err64);
             }
             errors++;
           }
         }
         if (data3.joinCidrs !== undefined) {
-          const data23 = data3.joinCidrs;
-          if (Array.isArray(data23)) {
-            if (data23.length > 2) {
-              const err63 = {
+          const data24 = data3.joinCidrs;
+          if (Array.isArray(data24)) {
+            if (data24.length > 2) {
+              const err65 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/maxItems',
                 keyword: 'maxItems',
@@ -38057,14 +38091,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 2 items',
               };
               if (vErrors === null) {
-                vErrors = [err63];
+                vErrors = [err65];
               } else {
-                vErrors.push(err63);
+                vErrors.push(err65);
               }
               errors++;
             }
-            if (data23.length < 1) {
-              const err64 = {
+            if (data24.length < 1) {
+              const err66 = {
                 instancePath: instancePath + '/spec/joinCidrs',
                 schemaPath: '#/properties/spec/properties/joinCidrs/minItems',
                 keyword: 'minItems',
@@ -38072,18 +38106,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err64];
+                vErrors = [err66];
               } else {
-                vErrors.push(err64);
+                vErrors.push(err66);
               }
               errors++;
             }
-            const len3 = data23.length;
+            const len3 = data24.length;
             for (let i3 = 0; i3 < len3; i3++) {
-              const data24 = data23[i3];
-              if (typeof data24 === 'string') {
-                if (data24.length > 64) {
-                  const err65 = {
+              const data25 = data24[i3];
+              if (typeof data25 === 'string') {
+                if (data25.length > 64) {
+                  const err67 = {
                     instancePath: instancePath + '/spec/joinCidrs/' + i3,
                     schemaPath: '#/properties/spec/properties/joinCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -38091,14 +38125,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err65];
+                    vErrors = [err67];
                   } else {
-                    vErrors.push(err65);
+                    vErrors.push(err67);
                   }
                   errors++;
                 }
               } else {
-                const err66 = {
+                const err68 = {
                   instancePath: instancePath + '/spec/joinCidrs/' + i3,
                   schemaPath: '#/properties/spec/properties/joinCidrs/items/type',
                   keyword: 'type',
@@ -38106,15 +38140,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err66];
+                  vErrors = [err68];
                 } else {
-                  vErrors.push(err66);
+                  vErrors.push(err68);
                 }
                 errors++;
               }
             }
           } else {
-            const err67 = {
+            const err69 = {
               instancePath: instancePath + '/spec/joinCidrs',
               schemaPath: '#/properties/spec/properties/joinCidrs/type',
               keyword: 'type',
@@ -38122,18 +38156,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err67];
+              vErrors = [err69];
             } else {
-              vErrors.push(err67);
+              vErrors.push(err69);
             }
             errors++;
           }
         }
         if (data3.nodeLocalCidrs !== undefined) {
-          const data25 = data3.nodeLocalCidrs;
-          if (Array.isArray(data25)) {
-            if (data25.length > 16) {
-              const err68 = {
+          const data26 = data3.nodeLocalCidrs;
+          if (Array.isArray(data26)) {
+            if (data26.length > 16) {
+              const err70 = {
                 instancePath: instancePath + '/spec/nodeLocalCidrs',
                 schemaPath: '#/properties/spec/properties/nodeLocalCidrs/maxItems',
                 keyword: 'maxItems',
@@ -38141,18 +38175,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err68];
+                vErrors = [err70];
               } else {
-                vErrors.push(err68);
+                vErrors.push(err70);
               }
               errors++;
             }
-            const len4 = data25.length;
+            const len4 = data26.length;
             for (let i4 = 0; i4 < len4; i4++) {
-              const data26 = data25[i4];
-              if (typeof data26 === 'string') {
-                if (data26.length > 64) {
-                  const err69 = {
+              const data27 = data26[i4];
+              if (typeof data27 === 'string') {
+                if (data27.length > 64) {
+                  const err71 = {
                     instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
                     schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -38160,14 +38194,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err69];
+                    vErrors = [err71];
                   } else {
-                    vErrors.push(err69);
+                    vErrors.push(err71);
                   }
                   errors++;
                 }
               } else {
-                const err70 = {
+                const err72 = {
                   instancePath: instancePath + '/spec/nodeLocalCidrs/' + i4,
                   schemaPath: '#/properties/spec/properties/nodeLocalCidrs/items/type',
                   keyword: 'type',
@@ -38175,15 +38209,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err70];
+                  vErrors = [err72];
                 } else {
-                  vErrors.push(err70);
+                  vErrors.push(err72);
                 }
                 errors++;
               }
             }
           } else {
-            const err71 = {
+            const err73 = {
               instancePath: instancePath + '/spec/nodeLocalCidrs',
               schemaPath: '#/properties/spec/properties/nodeLocalCidrs/type',
               keyword: 'type',
@@ -38191,18 +38225,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err71];
+              vErrors = [err73];
             } else {
-              vErrors.push(err71);
+              vErrors.push(err73);
             }
             errors++;
           }
         }
         if (data3.serviceCidrs !== undefined) {
-          const data27 = data3.serviceCidrs;
-          if (Array.isArray(data27)) {
-            if (data27.length > 16) {
-              const err72 = {
+          const data28 = data3.serviceCidrs;
+          if (Array.isArray(data28)) {
+            if (data28.length > 16) {
+              const err74 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/maxItems',
                 keyword: 'maxItems',
@@ -38210,14 +38244,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err72];
+                vErrors = [err74];
               } else {
-                vErrors.push(err72);
+                vErrors.push(err74);
               }
               errors++;
             }
-            if (data27.length < 1) {
-              const err73 = {
+            if (data28.length < 1) {
+              const err75 = {
                 instancePath: instancePath + '/spec/serviceCidrs',
                 schemaPath: '#/properties/spec/properties/serviceCidrs/minItems',
                 keyword: 'minItems',
@@ -38225,18 +38259,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err73];
+                vErrors = [err75];
               } else {
-                vErrors.push(err73);
+                vErrors.push(err75);
               }
               errors++;
             }
-            const len5 = data27.length;
+            const len5 = data28.length;
             for (let i5 = 0; i5 < len5; i5++) {
-              const data28 = data27[i5];
-              if (typeof data28 === 'string') {
-                if (data28.length > 64) {
-                  const err74 = {
+              const data29 = data28[i5];
+              if (typeof data29 === 'string') {
+                if (data29.length > 64) {
+                  const err76 = {
                     instancePath: instancePath + '/spec/serviceCidrs/' + i5,
                     schemaPath: '#/properties/spec/properties/serviceCidrs/items/maxLength',
                     keyword: 'maxLength',
@@ -38244,14 +38278,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err74];
+                    vErrors = [err76];
                   } else {
-                    vErrors.push(err74);
+                    vErrors.push(err76);
                   }
                   errors++;
                 }
               } else {
-                const err75 = {
+                const err77 = {
                   instancePath: instancePath + '/spec/serviceCidrs/' + i5,
                   schemaPath: '#/properties/spec/properties/serviceCidrs/items/type',
                   keyword: 'type',
@@ -38259,15 +38293,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err75];
+                  vErrors = [err77];
                 } else {
-                  vErrors.push(err75);
+                  vErrors.push(err77);
                 }
                 errors++;
               }
             }
           } else {
-            const err76 = {
+            const err78 = {
               instancePath: instancePath + '/spec/serviceCidrs',
               schemaPath: '#/properties/spec/properties/serviceCidrs/type',
               keyword: 'type',
@@ -38275,17 +38309,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err76];
+              vErrors = [err78];
             } else {
-              vErrors.push(err76);
+              vErrors.push(err78);
             }
             errors++;
           }
         }
         if (data3.quarantineSeconds !== undefined) {
-          const data29 = data3.quarantineSeconds;
-          if (!(typeof data29 == 'number' && !(data29 % 1) && !isNaN(data29) && isFinite(data29))) {
-            const err77 = {
+          const data30 = data3.quarantineSeconds;
+          if (!(typeof data30 == 'number' && !(data30 % 1) && !isNaN(data30) && isFinite(data30))) {
+            const err79 = {
               instancePath: instancePath + '/spec/quarantineSeconds',
               schemaPath: '#/properties/spec/properties/quarantineSeconds/type',
               keyword: 'type',
@@ -38293,15 +38327,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err77];
+              vErrors = [err79];
             } else {
-              vErrors.push(err77);
+              vErrors.push(err79);
             }
             errors++;
           }
-          if (typeof data29 == 'number' && isFinite(data29)) {
-            if (data29 > 86400 || isNaN(data29)) {
-              const err78 = {
+          if (typeof data30 == 'number' && isFinite(data30)) {
+            if (data30 > 86400 || isNaN(data30)) {
+              const err80 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/maximum',
                 keyword: 'maximum',
@@ -38309,14 +38343,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 86400',
               };
               if (vErrors === null) {
-                vErrors = [err78];
+                vErrors = [err80];
               } else {
-                vErrors.push(err78);
+                vErrors.push(err80);
               }
               errors++;
             }
-            if (data29 < 0 || isNaN(data29)) {
-              const err79 = {
+            if (data30 < 0 || isNaN(data30)) {
+              const err81 = {
                 instancePath: instancePath + '/spec/quarantineSeconds',
                 schemaPath: '#/properties/spec/properties/quarantineSeconds/minimum',
                 keyword: 'minimum',
@@ -38324,53 +38358,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err79];
+                vErrors = [err81];
               } else {
-                vErrors.push(err79);
+                vErrors.push(err81);
               }
               errors++;
             }
           }
         }
         if (data3.policyEnforcement !== undefined) {
-          const data30 = data3.policyEnforcement;
-          if (typeof data30 !== 'string') {
-            const err80 = {
-              instancePath: instancePath + '/spec/policyEnforcement',
-              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err80];
-            } else {
-              vErrors.push(err80);
-            }
-            errors++;
-          }
-          if (!(data30 === 'Strict' || data30 === 'Legacy')) {
-            const err81 = {
-              instancePath: instancePath + '/spec/policyEnforcement',
-              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err81];
-            } else {
-              vErrors.push(err81);
-            }
-            errors++;
-          }
-        }
-        if (data3.policyRanges !== undefined) {
-          const data31 = data3.policyRanges;
+          const data31 = data3.policyEnforcement;
           if (typeof data31 !== 'string') {
             const err82 = {
-              instancePath: instancePath + '/spec/policyRanges',
-              schemaPath: '#/properties/spec/properties/policyRanges/type',
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -38382,12 +38383,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data31 === 'Exact' || data31 === 'Legacy')) {
+          if (!(data31 === 'Strict' || data31 === 'Legacy')) {
             const err83 = {
-              instancePath: instancePath + '/spec/policyRanges',
-              schemaPath: '#/properties/spec/properties/policyRanges/enum',
+              instancePath: instancePath + '/spec/policyEnforcement',
+              schemaPath: '#/properties/spec/properties/policyEnforcement/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
+              params: { allowedValues: schema32.properties.spec.properties.policyEnforcement.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -38398,12 +38399,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.misplacedPods !== undefined) {
-          const data32 = data3.misplacedPods;
+        if (data3.policyRanges !== undefined) {
+          const data32 = data3.policyRanges;
           if (typeof data32 !== 'string') {
             const err84 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/type',
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -38415,12 +38416,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data32 === 'Evict' || data32 === 'Report')) {
+          if (!(data32 === 'Exact' || data32 === 'Legacy')) {
             const err85 = {
-              instancePath: instancePath + '/spec/misplacedPods',
-              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
+              instancePath: instancePath + '/spec/policyRanges',
+              schemaPath: '#/properties/spec/properties/policyRanges/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
+              params: { allowedValues: schema32.properties.spec.properties.policyRanges.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -38431,12 +38432,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.narrowWatches !== undefined) {
-          const data33 = data3.narrowWatches;
+        if (data3.misplacedPods !== undefined) {
+          const data33 = data3.misplacedPods;
           if (typeof data33 !== 'string') {
             const err86 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -38448,12 +38449,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (!(data33 === 'Enabled' || data33 === 'Disabled')) {
+          if (!(data33 === 'Evict' || data33 === 'Report')) {
             const err87 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              instancePath: instancePath + '/spec/misplacedPods',
+              schemaPath: '#/properties/spec/properties/misplacedPods/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              params: { allowedValues: schema32.properties.spec.properties.misplacedPods.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -38464,12 +38465,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.routedShortcut !== undefined) {
-          const data34 = data3.routedShortcut;
+        if (data3.narrowWatches !== undefined) {
+          const data34 = data3.narrowWatches;
           if (typeof data34 !== 'string') {
             const err88 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
               params: { type: 'string' },
               message: 'must be string',
@@ -38483,10 +38484,10 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           }
           if (!(data34 === 'Enabled' || data34 === 'Disabled')) {
             const err89 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
               keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
@@ -38497,15 +38498,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data35 = data3.connectionsPerPod;
-          if (!(typeof data35 == 'number' && !(data35 % 1) && !isNaN(data35) && isFinite(data35))) {
+        if (data3.routedShortcut !== undefined) {
+          const data35 = data3.routedShortcut;
+          if (typeof data35 !== 'string') {
             const err90 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err90];
@@ -38514,49 +38515,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data35 == 'number' && isFinite(data35)) {
-            if (data35 > 100000000 || isNaN(data35)) {
-              const err91 = {
+          if (!(data35 === 'Enabled' || data35 === 'Disabled')) {
+            const err91 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err91];
+            } else {
+              vErrors.push(err91);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data36 = data3.connectionsPerPod;
+          if (!(typeof data36 == 'number' && !(data36 % 1) && !isNaN(data36) && isFinite(data36))) {
+            const err92 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err92];
+            } else {
+              vErrors.push(err92);
+            }
+            errors++;
+          }
+          if (typeof data36 == 'number' && isFinite(data36)) {
+            if (data36 > 100000000 || isNaN(data36)) {
+              const err93 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 100000000 },
                 message: 'must be <= 100000000',
-              };
-              if (vErrors === null) {
-                vErrors = [err91];
-              } else {
-                vErrors.push(err91);
-              }
-              errors++;
-            }
-            if (data35 < 0 || isNaN(data35)) {
-              const err92 = {
-                instancePath: instancePath + '/spec/connectionsPerPod',
-                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 0 },
-                message: 'must be >= 0',
-              };
-              if (vErrors === null) {
-                vErrors = [err92];
-              } else {
-                vErrors.push(err92);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.clusterServices !== undefined) {
-          const data36 = data3.clusterServices;
-          if (Array.isArray(data36)) {
-            if (data36.length > 16) {
-              const err93 = {
-                instancePath: instancePath + '/spec/clusterServices',
-                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
                 vErrors = [err93];
@@ -38565,12 +38564,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            const len6 = data36.length;
+            if (data36 < 0 || isNaN(data36)) {
+              const err94 = {
+                instancePath: instancePath + '/spec/connectionsPerPod',
+                schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 0 },
+                message: 'must be >= 0',
+              };
+              if (vErrors === null) {
+                vErrors = [err94];
+              } else {
+                vErrors.push(err94);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.clusterServices !== undefined) {
+          const data37 = data3.clusterServices;
+          if (Array.isArray(data37)) {
+            if (data37.length > 16) {
+              const err95 = {
+                instancePath: instancePath + '/spec/clusterServices',
+                schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err95];
+              } else {
+                vErrors.push(err95);
+              }
+              errors++;
+            }
+            const len6 = data37.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data37 = data36[i6];
-              if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
-                if (data37.namespace === undefined) {
-                  const err94 = {
+              const data38 = data37[i6];
+              if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+                if (data38.namespace === undefined) {
+                  const err96 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38578,14 +38612,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err94];
+                    vErrors = [err96];
                   } else {
-                    vErrors.push(err94);
+                    vErrors.push(err96);
                   }
                   errors++;
                 }
-                if (data37.name === undefined) {
-                  const err95 = {
+                if (data38.name === undefined) {
+                  const err97 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38593,54 +38627,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err95];
+                    vErrors = [err97];
                   } else {
-                    vErrors.push(err95);
+                    vErrors.push(err97);
                   }
                   errors++;
                 }
-                for (const key4 in data37) {
+                for (const key4 in data38) {
                   if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err96 = {
+                    const err98 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key4 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err96];
-                    } else {
-                      vErrors.push(err96);
-                    }
-                    errors++;
-                  }
-                }
-                if (data37.namespace !== undefined) {
-                  const data38 = data37.namespace;
-                  if (typeof data38 === 'string') {
-                    if (data38.length > 63) {
-                      const err97 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err97];
-                      } else {
-                        vErrors.push(err97);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err98 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err98];
@@ -38650,13 +38650,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data37.name !== undefined) {
-                  const data39 = data37.name;
+                if (data38.namespace !== undefined) {
+                  const data39 = data38.namespace;
                   if (typeof data39 === 'string') {
                     if (data39.length > 63) {
                       const err99 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -38670,8 +38670,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err100 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -38684,8 +38684,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data38.name !== undefined) {
+                  const data40 = data38.name;
+                  if (typeof data40 === 'string') {
+                    if (data40.length > 63) {
+                      const err101 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err101];
+                      } else {
+                        vErrors.push(err101);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err102 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err102];
+                    } else {
+                      vErrors.push(err102);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err101 = {
+                const err103 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -38693,15 +38727,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err101];
+                  vErrors = [err103];
                 } else {
-                  vErrors.push(err101);
+                  vErrors.push(err103);
                 }
                 errors++;
               }
             }
           } else {
-            const err102 = {
+            const err104 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -38709,18 +38743,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err102];
+              vErrors = [err104];
             } else {
-              vErrors.push(err102);
+              vErrors.push(err104);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data40 = data3.dns;
-          if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
-            if (data40.service === undefined) {
-              const err103 = {
+          const data41 = data3.dns;
+          if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
+            if (data41.service === undefined) {
+              const err105 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -38728,14 +38762,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err103];
+                vErrors = [err105];
               } else {
-                vErrors.push(err103);
+                vErrors.push(err105);
               }
               errors++;
             }
-            if (data40.retentionSeconds === undefined) {
-              const err104 = {
+            if (data41.retentionSeconds === undefined) {
+              const err106 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -38743,15 +38777,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err104];
+                vErrors = [err106];
               } else {
-                vErrors.push(err104);
+                vErrors.push(err106);
               }
               errors++;
             }
-            for (const key5 in data40) {
+            for (const key5 in data41) {
               if (!(key5 === 'service' || key5 === 'clusterDomain' || key5 === 'retentionSeconds')) {
-                const err105 = {
+                const err107 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -38759,18 +38793,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err105];
+                  vErrors = [err107];
                 } else {
-                  vErrors.push(err105);
+                  vErrors.push(err107);
                 }
                 errors++;
               }
             }
-            if (data40.service !== undefined) {
-              const data41 = data40.service;
-              if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
-                if (data41.namespace === undefined) {
-                  const err106 = {
+            if (data41.service !== undefined) {
+              const data42 = data41.service;
+              if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
+                if (data42.namespace === undefined) {
+                  const err108 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38778,14 +38812,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err106];
+                    vErrors = [err108];
                   } else {
-                    vErrors.push(err106);
+                    vErrors.push(err108);
                   }
                   errors++;
                 }
-                if (data41.name === undefined) {
-                  const err107 = {
+                if (data42.name === undefined) {
+                  const err109 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38793,55 +38827,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err107];
+                    vErrors = [err109];
                   } else {
-                    vErrors.push(err107);
+                    vErrors.push(err109);
                   }
                   errors++;
                 }
-                for (const key6 in data41) {
+                for (const key6 in data42) {
                   if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err108 = {
+                    const err110 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err108];
-                    } else {
-                      vErrors.push(err108);
-                    }
-                    errors++;
-                  }
-                }
-                if (data41.namespace !== undefined) {
-                  const data42 = data41.namespace;
-                  if (typeof data42 === 'string') {
-                    if (data42.length > 63) {
-                      const err109 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err109];
-                      } else {
-                        vErrors.push(err109);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err110 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err110];
@@ -38851,13 +38850,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data41.name !== undefined) {
-                  const data43 = data41.name;
+                if (data42.namespace !== undefined) {
+                  const data43 = data42.namespace;
                   if (typeof data43 === 'string') {
                     if (data43.length > 63) {
                       const err111 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -38871,8 +38871,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err112 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -38885,47 +38885,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data42.name !== undefined) {
+                  const data44 = data42.name;
+                  if (typeof data44 === 'string') {
+                    if (data44.length > 63) {
+                      const err113 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err113];
+                      } else {
+                        vErrors.push(err113);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err114 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err114];
+                    } else {
+                      vErrors.push(err114);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err113 = {
+                const err115 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err113];
-                } else {
-                  vErrors.push(err113);
-                }
-                errors++;
-              }
-            }
-            if (data40.clusterDomain !== undefined) {
-              const data44 = data40.clusterDomain;
-              if (typeof data44 === 'string') {
-                if (data44.length > 253) {
-                  const err114 = {
-                    instancePath: instancePath + '/spec/dns/clusterDomain',
-                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err114];
-                  } else {
-                    vErrors.push(err114);
-                  }
-                  errors++;
-                }
-              } else {
-                const err115 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err115];
@@ -38935,10 +38935,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data40.retentionSeconds !== undefined) {
-              const data45 = data40.retentionSeconds;
-              if (!(typeof data45 == 'number' && !(data45 % 1) && !isNaN(data45) && isFinite(data45))) {
-                const err116 = {
+            if (data41.clusterDomain !== undefined) {
+              const data45 = data41.clusterDomain;
+              if (typeof data45 === 'string') {
+                if (data45.length > 253) {
+                  const err116 = {
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err116];
+                  } else {
+                    vErrors.push(err116);
+                  }
+                  errors++;
+                }
+              } else {
+                const err117 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err117];
+                } else {
+                  vErrors.push(err117);
+                }
+                errors++;
+              }
+            }
+            if (data41.retentionSeconds !== undefined) {
+              const data46 = data41.retentionSeconds;
+              if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
+                const err118 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -38946,15 +38980,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err116];
+                  vErrors = [err118];
                 } else {
-                  vErrors.push(err116);
+                  vErrors.push(err118);
                 }
                 errors++;
               }
-              if (typeof data45 == 'number' && isFinite(data45)) {
-                if (data45 > 604800 || isNaN(data45)) {
-                  const err117 = {
+              if (typeof data46 == 'number' && isFinite(data46)) {
+                if (data46 > 604800 || isNaN(data46)) {
+                  const err119 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -38962,14 +38996,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err117];
+                    vErrors = [err119];
                   } else {
-                    vErrors.push(err117);
+                    vErrors.push(err119);
                   }
                   errors++;
                 }
-                if (data45 < 60 || isNaN(data45)) {
-                  const err118 = {
+                if (data46 < 60 || isNaN(data46)) {
+                  const err120 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -38977,16 +39011,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err118];
+                    vErrors = [err120];
                   } else {
-                    vErrors.push(err118);
+                    vErrors.push(err120);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err119 = {
+            const err121 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -38994,17 +39028,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err119];
+              vErrors = [err121];
             } else {
-              vErrors.push(err119);
+              vErrors.push(err121);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data46 = data3.flowHistoryMinutes;
-          if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
-            const err120 = {
+          const data47 = data3.flowHistoryMinutes;
+          if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
+            const err122 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -39012,55 +39046,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err120];
+              vErrors = [err122];
             } else {
-              vErrors.push(err120);
+              vErrors.push(err122);
             }
             errors++;
           }
-          if (typeof data46 == 'number' && isFinite(data46)) {
-            if (data46 > 60 || isNaN(data46)) {
-              const err121 = {
+          if (typeof data47 == 'number' && isFinite(data47)) {
+            if (data47 > 60 || isNaN(data47)) {
+              const err123 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err121];
-              } else {
-                vErrors.push(err121);
-              }
-              errors++;
-            }
-            if (data46 < 1 || isNaN(data46)) {
-              const err122 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err122];
-              } else {
-                vErrors.push(err122);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data47 = data3.bfd;
-          if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
-            if (data47.minRxMilliseconds === undefined) {
-              const err123 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err123];
@@ -39069,13 +39068,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data47.minTxMilliseconds === undefined) {
+            if (data47 < 1 || isNaN(data47)) {
               const err124 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err124];
@@ -39084,13 +39083,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data47.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data48 = data3.bfd;
+          if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
+            if (data48.minRxMilliseconds === undefined) {
               const err125 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err125];
@@ -39099,9 +39103,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data47) {
+            if (data48.minTxMilliseconds === undefined) {
+              const err126 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err126];
+              } else {
+                vErrors.push(err126);
+              }
+              errors++;
+            }
+            if (data48.multiplier === undefined) {
+              const err127 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err127];
+              } else {
+                vErrors.push(err127);
+              }
+              errors++;
+            }
+            for (const key7 in data48) {
               if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err126 = {
+                const err128 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -39109,17 +39143,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err126];
+                  vErrors = [err128];
                 } else {
-                  vErrors.push(err126);
+                  vErrors.push(err128);
                 }
                 errors++;
               }
             }
-            if (data47.minRxMilliseconds !== undefined) {
-              const data48 = data47.minRxMilliseconds;
-              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
-                const err127 = {
+            if (data48.minRxMilliseconds !== undefined) {
+              const data49 = data48.minRxMilliseconds;
+              if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
+                const err129 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -39127,15 +39161,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err127];
+                  vErrors = [err129];
                 } else {
-                  vErrors.push(err127);
+                  vErrors.push(err129);
                 }
                 errors++;
               }
-              if (typeof data48 == 'number' && isFinite(data48)) {
-                if (data48 > 60000 || isNaN(data48)) {
-                  const err128 = {
+              if (typeof data49 == 'number' && isFinite(data49)) {
+                if (data49 > 60000 || isNaN(data49)) {
+                  const err130 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -39143,54 +39177,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err128];
+                    vErrors = [err130];
                   } else {
-                    vErrors.push(err128);
+                    vErrors.push(err130);
                   }
                   errors++;
                 }
-                if (data48 < 100 || isNaN(data48)) {
-                  const err129 = {
+                if (data49 < 100 || isNaN(data49)) {
+                  const err131 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err129];
-                  } else {
-                    vErrors.push(err129);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data47.minTxMilliseconds !== undefined) {
-              const data49 = data47.minTxMilliseconds;
-              if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
-                const err130 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err130];
-                } else {
-                  vErrors.push(err130);
-                }
-                errors++;
-              }
-              if (typeof data49 == 'number' && isFinite(data49)) {
-                if (data49 > 60000 || isNaN(data49)) {
-                  const err131 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err131];
@@ -39199,48 +39198,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data49 < 100 || isNaN(data49)) {
-                  const err132 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err132];
-                  } else {
-                    vErrors.push(err132);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data47.multiplier !== undefined) {
-              const data50 = data47.multiplier;
+            if (data48.minTxMilliseconds !== undefined) {
+              const data50 = data48.minTxMilliseconds;
               if (!(typeof data50 == 'number' && !(data50 % 1) && !isNaN(data50) && isFinite(data50))) {
-                const err133 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err132 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err133];
+                  vErrors = [err132];
                 } else {
-                  vErrors.push(err133);
+                  vErrors.push(err132);
                 }
                 errors++;
               }
               if (typeof data50 == 'number' && isFinite(data50)) {
-                if (data50 > 20 || isNaN(data50)) {
-                  const err134 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data50 > 60000 || isNaN(data50)) {
+                  const err133 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err133];
+                  } else {
+                    vErrors.push(err133);
+                  }
+                  errors++;
+                }
+                if (data50 < 100 || isNaN(data50)) {
+                  const err134 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err134];
@@ -39249,8 +39248,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data50 < 2 || isNaN(data50)) {
-                  const err135 = {
+              }
+            }
+            if (data48.multiplier !== undefined) {
+              const data51 = data48.multiplier;
+              if (!(typeof data51 == 'number' && !(data51 % 1) && !isNaN(data51) && isFinite(data51))) {
+                const err135 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err135];
+                } else {
+                  vErrors.push(err135);
+                }
+                errors++;
+              }
+              if (typeof data51 == 'number' && isFinite(data51)) {
+                if (data51 > 20 || isNaN(data51)) {
+                  const err136 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err136];
+                  } else {
+                    vErrors.push(err136);
+                  }
+                  errors++;
+                }
+                if (data51 < 2 || isNaN(data51)) {
+                  const err137 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -39258,16 +39292,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err135];
+                    vErrors = [err137];
                   } else {
-                    vErrors.push(err135);
+                    vErrors.push(err137);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err136 = {
+            const err138 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -39275,18 +39309,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err136];
+              vErrors = [err138];
             } else {
-              vErrors.push(err136);
+              vErrors.push(err138);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data51 = data3.mirroring;
-          if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-            if (data51.nodeInterfaces === undefined) {
-              const err137 = {
+          const data52 = data3.mirroring;
+          if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
+            if (data52.nodeInterfaces === undefined) {
+              const err139 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -39294,13 +39328,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err137];
+                vErrors = [err139];
               } else {
-                vErrors.push(err137);
+                vErrors.push(err139);
               }
               errors++;
             }
-            for (const key8 in data51) {
+            for (const key8 in data52) {
               if (
                 !(
                   key8 === 'nodeInterfaces' ||
@@ -39310,47 +39344,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key8 === 'sessionsPerNamespace'
                 )
               ) {
-                const err138 = {
+                const err140 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err138];
-                } else {
-                  vErrors.push(err138);
-                }
-                errors++;
-              }
-            }
-            if (data51.nodeInterfaces !== undefined) {
-              const data52 = data51.nodeInterfaces;
-              if (typeof data52 !== 'string') {
-                const err139 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err139];
-                } else {
-                  vErrors.push(err139);
-                }
-                errors++;
-              }
-              if (!(data52 === 'Allowed' || data52 === 'Denied')) {
-                const err140 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err140];
@@ -39360,11 +39359,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data51.collectors !== undefined) {
-              const data53 = data51.collectors;
-              if (Array.isArray(data53)) {
-                if (data53.length > 32) {
-                  const err141 = {
+            if (data52.nodeInterfaces !== undefined) {
+              const data53 = data52.nodeInterfaces;
+              if (typeof data53 !== 'string') {
+                const err141 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err141];
+                } else {
+                  vErrors.push(err141);
+                }
+                errors++;
+              }
+              if (!(data53 === 'Allowed' || data53 === 'Denied')) {
+                const err142 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err142];
+                } else {
+                  vErrors.push(err142);
+                }
+                errors++;
+              }
+            }
+            if (data52.collectors !== undefined) {
+              const data54 = data52.collectors;
+              if (Array.isArray(data54)) {
+                if (data54.length > 32) {
+                  const err143 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -39372,18 +39406,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err141];
+                    vErrors = [err143];
                   } else {
-                    vErrors.push(err141);
+                    vErrors.push(err143);
                   }
                   errors++;
                 }
-                const len7 = data53.length;
+                const len7 = data54.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data54 = data53[i7];
-                  if (typeof data54 === 'string') {
-                    if (data54.length > 64) {
-                      const err142 = {
+                  const data55 = data54[i7];
+                  if (typeof data55 === 'string') {
+                    if (data55.length > 64) {
+                      const err144 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -39391,14 +39425,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err142];
+                        vErrors = [err144];
                       } else {
-                        vErrors.push(err142);
+                        vErrors.push(err144);
                       }
                       errors++;
                     }
                   } else {
-                    const err143 = {
+                    const err145 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -39406,25 +39440,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err143];
+                      vErrors = [err145];
                     } else {
-                      vErrors.push(err143);
+                      vErrors.push(err145);
                     }
                     errors++;
                   }
                 }
-                let i8 = data53.length;
+                let i8 = data54.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data53[i8];
+                    const item0 = data54[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err144 = {
+                      const err146 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -39432,9 +39466,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err144];
+                        vErrors = [err146];
                       } else {
-                        vErrors.push(err144);
+                        vErrors.push(err146);
                       }
                       errors++;
                       break;
@@ -39443,7 +39477,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err145 = {
+                const err147 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -39451,19 +39485,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err145];
+                  vErrors = [err147];
                 } else {
-                  vErrors.push(err145);
+                  vErrors.push(err147);
                 }
                 errors++;
               }
             }
-            if (data51.namespaceSelector !== undefined) {
-              const data55 = data51.namespaceSelector;
-              if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
-                for (const key9 in data55) {
+            if (data52.namespaceSelector !== undefined) {
+              const data56 = data52.namespaceSelector;
+              if (data56 && typeof data56 == 'object' && !Array.isArray(data56)) {
+                for (const key9 in data56) {
                   if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err146 = {
+                    const err148 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -39472,18 +39506,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err146];
+                      vErrors = [err148];
                     } else {
-                      vErrors.push(err146);
+                      vErrors.push(err148);
                     }
                     errors++;
                   }
                 }
-                if (data55.matchLabels !== undefined) {
-                  const data56 = data55.matchLabels;
-                  if (data56 && typeof data56 == 'object' && !Array.isArray(data56)) {
-                    if (Object.keys(data56).length > 32) {
-                      const err147 = {
+                if (data56.matchLabels !== undefined) {
+                  const data57 = data56.matchLabels;
+                  if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
+                    if (Object.keys(data57).length > 32) {
+                      const err149 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -39492,17 +39526,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err147];
+                        vErrors = [err149];
                       } else {
-                        vErrors.push(err147);
+                        vErrors.push(err149);
                       }
                       errors++;
                     }
-                    for (const key10 in data56) {
-                      const data57 = data56[key10];
-                      if (typeof data57 === 'string') {
-                        if (data57.length > 63) {
-                          const err148 = {
+                    for (const key10 in data57) {
+                      const data58 = data57[key10];
+                      if (typeof data58 === 'string') {
+                        if (data58.length > 63) {
+                          const err150 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -39514,14 +39548,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err148];
+                            vErrors = [err150];
                           } else {
-                            vErrors.push(err148);
+                            vErrors.push(err150);
                           }
                           errors++;
                         }
                       } else {
-                        const err149 = {
+                        const err151 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -39533,15 +39567,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err149];
+                          vErrors = [err151];
                         } else {
-                          vErrors.push(err149);
+                          vErrors.push(err151);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err150 = {
+                    const err152 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -39550,18 +39584,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err150];
+                      vErrors = [err152];
                     } else {
-                      vErrors.push(err150);
+                      vErrors.push(err152);
                     }
                     errors++;
                   }
                 }
-                if (data55.matchExpressions !== undefined) {
-                  const data58 = data55.matchExpressions;
-                  if (Array.isArray(data58)) {
-                    if (data58.length > 16) {
-                      const err151 = {
+                if (data56.matchExpressions !== undefined) {
+                  const data59 = data56.matchExpressions;
+                  if (Array.isArray(data59)) {
+                    if (data59.length > 16) {
+                      const err153 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -39570,18 +39604,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err151];
+                        vErrors = [err153];
                       } else {
-                        vErrors.push(err151);
+                        vErrors.push(err153);
                       }
                       errors++;
                     }
-                    const len8 = data58.length;
+                    const len8 = data59.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data59 = data58[i9];
-                      if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
-                        if (data59.key === undefined) {
-                          const err152 = {
+                      const data60 = data59[i9];
+                      if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
+                        if (data60.key === undefined) {
+                          const err154 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39590,14 +39624,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err152];
+                            vErrors = [err154];
                           } else {
-                            vErrors.push(err152);
+                            vErrors.push(err154);
                           }
                           errors++;
                         }
-                        if (data59.operator === undefined) {
-                          const err153 = {
+                        if (data60.operator === undefined) {
+                          const err155 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39606,59 +39640,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err153];
+                            vErrors = [err155];
                           } else {
-                            vErrors.push(err153);
+                            vErrors.push(err155);
                           }
                           errors++;
                         }
-                        for (const key11 in data59) {
+                        for (const key11 in data60) {
                           if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err154 = {
+                            const err156 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key11 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err154];
-                            } else {
-                              vErrors.push(err154);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data59.key !== undefined) {
-                          const data60 = data59.key;
-                          if (typeof data60 === 'string') {
-                            if (data60.length > 317) {
-                              const err155 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err155];
-                              } else {
-                                vErrors.push(err155);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err156 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err156];
@@ -39668,10 +39664,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data59.operator !== undefined) {
-                          const data61 = data59.operator;
-                          if (typeof data61 !== 'string') {
-                            const err157 = {
+                        if (data60.key !== undefined) {
+                          const data61 = data60.key;
+                          if (typeof data61 === 'string') {
+                            if (data61.length > 317) {
+                              const err157 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err157];
+                              } else {
+                                vErrors.push(err157);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err158 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err158];
+                            } else {
+                              vErrors.push(err158);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data60.operator !== undefined) {
+                          const data62 = data60.operator;
+                          if (typeof data62 !== 'string') {
+                            const err159 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39681,16 +39715,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err157];
+                              vErrors = [err159];
                             } else {
-                              vErrors.push(err157);
+                              vErrors.push(err159);
                             }
                             errors++;
                           }
                           if (
-                            !(data61 === 'In' || data61 === 'NotIn' || data61 === 'Exists' || data61 === 'DoesNotExist')
+                            !(data62 === 'In' || data62 === 'NotIn' || data62 === 'Exists' || data62 === 'DoesNotExist')
                           ) {
-                            const err158 = {
+                            const err160 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39704,18 +39738,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err158];
+                              vErrors = [err160];
                             } else {
-                              vErrors.push(err158);
+                              vErrors.push(err160);
                             }
                             errors++;
                           }
                         }
-                        if (data59.values !== undefined) {
-                          const data62 = data59.values;
-                          if (Array.isArray(data62)) {
-                            if (data62.length > 32) {
-                              const err159 = {
+                        if (data60.values !== undefined) {
+                          const data63 = data60.values;
+                          if (Array.isArray(data63)) {
+                            if (data63.length > 32) {
+                              const err161 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -39725,18 +39759,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err159];
+                                vErrors = [err161];
                               } else {
-                                vErrors.push(err159);
+                                vErrors.push(err161);
                               }
                               errors++;
                             }
-                            const len9 = data62.length;
+                            const len9 = data63.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data63 = data62[i10];
-                              if (typeof data63 === 'string') {
-                                if (data63.length > 63) {
-                                  const err160 = {
+                              const data64 = data63[i10];
+                              if (typeof data64 === 'string') {
+                                if (data64.length > 63) {
+                                  const err162 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39750,14 +39784,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err160];
+                                    vErrors = [err162];
                                   } else {
-                                    vErrors.push(err160);
+                                    vErrors.push(err162);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err161 = {
+                                const err163 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39771,15 +39805,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err161];
+                                  vErrors = [err163];
                                 } else {
-                                  vErrors.push(err161);
+                                  vErrors.push(err163);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err162 = {
+                            const err164 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -39789,15 +39823,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err162];
+                              vErrors = [err164];
                             } else {
-                              vErrors.push(err162);
+                              vErrors.push(err164);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err163 = {
+                        const err165 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -39806,15 +39840,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err163];
+                          vErrors = [err165];
                         } else {
-                          vErrors.push(err163);
+                          vErrors.push(err165);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err164 = {
+                    const err166 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -39823,15 +39857,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err164];
+                      vErrors = [err166];
                     } else {
-                      vErrors.push(err164);
+                      vErrors.push(err166);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err165 = {
+                const err167 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -39839,53 +39873,23 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err165];
+                  vErrors = [err167];
                 } else {
-                  vErrors.push(err165);
+                  vErrors.push(err167);
                 }
                 errors++;
               }
             }
-            if (data51.nodeMirror !== undefined) {
-              const data64 = data51.nodeMirror;
-              if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
-                if (data64.nodeSelector === undefined) {
-                  const err166 = {
+            if (data52.nodeMirror !== undefined) {
+              const data65 = data52.nodeMirror;
+              if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
+                if (data65.nodeSelector === undefined) {
+                  const err168 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
                     params: { missingProperty: 'nodeSelector' },
                     message: "must have required property '" + 'nodeSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err166];
-                  } else {
-                    vErrors.push(err166);
-                  }
-                  errors++;
-                }
-                if (data64.interface === undefined) {
-                  const err167 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'interface' },
-                    message: "must have required property '" + 'interface' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err167];
-                  } else {
-                    vErrors.push(err167);
-                  }
-                  errors++;
-                }
-                if (data64.direction === undefined) {
-                  const err168 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'direction' },
-                    message: "must have required property '" + 'direction' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err168];
@@ -39894,9 +39898,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key12 in data64) {
+                if (data65.interface === undefined) {
+                  const err169 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'interface' },
+                    message: "must have required property '" + 'interface' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err169];
+                  } else {
+                    vErrors.push(err169);
+                  }
+                  errors++;
+                }
+                if (data65.direction === undefined) {
+                  const err170 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'direction' },
+                    message: "must have required property '" + 'direction' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err170];
+                  } else {
+                    vErrors.push(err170);
+                  }
+                  errors++;
+                }
+                for (const key12 in data65) {
                   if (!(key12 === 'nodeSelector' || key12 === 'interface' || key12 === 'direction')) {
-                    const err169 = {
+                    const err171 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror',
                       schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
                       keyword: 'additionalProperties',
@@ -39904,19 +39938,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err169];
+                      vErrors = [err171];
                     } else {
-                      vErrors.push(err169);
+                      vErrors.push(err171);
                     }
                     errors++;
                   }
                 }
-                if (data64.nodeSelector !== undefined) {
-                  const data65 = data64.nodeSelector;
-                  if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
-                    for (const key13 in data65) {
+                if (data65.nodeSelector !== undefined) {
+                  const data66 = data65.nodeSelector;
+                  if (data66 && typeof data66 == 'object' && !Array.isArray(data66)) {
+                    for (const key13 in data66) {
                       if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
-                        const err170 = {
+                        const err172 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
@@ -39925,18 +39959,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err170];
+                          vErrors = [err172];
                         } else {
-                          vErrors.push(err170);
+                          vErrors.push(err172);
                         }
                         errors++;
                       }
                     }
-                    if (data65.matchLabels !== undefined) {
-                      const data66 = data65.matchLabels;
-                      if (data66 && typeof data66 == 'object' && !Array.isArray(data66)) {
-                        if (Object.keys(data66).length > 32) {
-                          const err171 = {
+                    if (data66.matchLabels !== undefined) {
+                      const data67 = data66.matchLabels;
+                      if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
+                        if (Object.keys(data67).length > 32) {
+                          const err173 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -39945,17 +39979,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err171];
+                            vErrors = [err173];
                           } else {
-                            vErrors.push(err171);
+                            vErrors.push(err173);
                           }
                           errors++;
                         }
-                        for (const key14 in data66) {
-                          const data67 = data66[key14];
-                          if (typeof data67 === 'string') {
-                            if (data67.length > 63) {
-                              const err172 = {
+                        for (const key14 in data67) {
+                          const data68 = data67[key14];
+                          if (typeof data68 === 'string') {
+                            if (data68.length > 63) {
+                              const err174 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -39967,14 +40001,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err172];
+                                vErrors = [err174];
                               } else {
-                                vErrors.push(err172);
+                                vErrors.push(err174);
                               }
                               errors++;
                             }
                           } else {
-                            const err173 = {
+                            const err175 = {
                               instancePath:
                                 instancePath +
                                 '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -39986,15 +40020,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err173];
+                              vErrors = [err175];
                             } else {
-                              vErrors.push(err173);
+                              vErrors.push(err175);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err174 = {
+                        const err176 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
@@ -40003,18 +40037,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err174];
+                          vErrors = [err176];
                         } else {
-                          vErrors.push(err174);
+                          vErrors.push(err176);
                         }
                         errors++;
                       }
                     }
-                    if (data65.matchExpressions !== undefined) {
-                      const data68 = data65.matchExpressions;
-                      if (Array.isArray(data68)) {
-                        if (data68.length > 16) {
-                          const err175 = {
+                    if (data66.matchExpressions !== undefined) {
+                      const data69 = data66.matchExpressions;
+                      if (Array.isArray(data69)) {
+                        if (data69.length > 16) {
+                          const err177 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -40023,18 +40057,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err175];
+                            vErrors = [err177];
                           } else {
-                            vErrors.push(err175);
+                            vErrors.push(err177);
                           }
                           errors++;
                         }
-                        const len10 = data68.length;
+                        const len10 = data69.length;
                         for (let i11 = 0; i11 < len10; i11++) {
-                          const data69 = data68[i11];
-                          if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
-                            if (data69.key === undefined) {
-                              const err176 = {
+                          const data70 = data69[i11];
+                          if (data70 && typeof data70 == 'object' && !Array.isArray(data70)) {
+                            if (data70.key === undefined) {
+                              const err178 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40044,14 +40078,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err176];
+                                vErrors = [err178];
                               } else {
-                                vErrors.push(err176);
+                                vErrors.push(err178);
                               }
                               errors++;
                             }
-                            if (data69.operator === undefined) {
-                              const err177 = {
+                            if (data70.operator === undefined) {
+                              const err179 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40061,15 +40095,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err177];
+                                vErrors = [err179];
                               } else {
-                                vErrors.push(err177);
+                                vErrors.push(err179);
                               }
                               errors++;
                             }
-                            for (const key15 in data69) {
+                            for (const key15 in data70) {
                               if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
-                                const err178 = {
+                                const err180 = {
                                   instancePath:
                                     instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                   schemaPath:
@@ -40079,18 +40113,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err178];
+                                  vErrors = [err180];
                                 } else {
-                                  vErrors.push(err178);
+                                  vErrors.push(err180);
                                 }
                                 errors++;
                               }
                             }
-                            if (data69.key !== undefined) {
-                              const data70 = data69.key;
-                              if (typeof data70 === 'string') {
-                                if (data70.length > 317) {
-                                  const err179 = {
+                            if (data70.key !== undefined) {
+                              const data71 = data70.key;
+                              if (typeof data71 === 'string') {
+                                if (data71.length > 317) {
+                                  const err181 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40103,14 +40137,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err179];
+                                    vErrors = [err181];
                                   } else {
-                                    vErrors.push(err179);
+                                    vErrors.push(err181);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err180 = {
+                                const err182 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40123,17 +40157,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err180];
+                                  vErrors = [err182];
                                 } else {
-                                  vErrors.push(err180);
+                                  vErrors.push(err182);
                                 }
                                 errors++;
                               }
                             }
-                            if (data69.operator !== undefined) {
-                              const data71 = data69.operator;
-                              if (typeof data71 !== 'string') {
-                                const err181 = {
+                            if (data70.operator !== undefined) {
+                              const data72 = data70.operator;
+                              if (typeof data72 !== 'string') {
+                                const err183 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40146,21 +40180,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err181];
+                                  vErrors = [err183];
                                 } else {
-                                  vErrors.push(err181);
+                                  vErrors.push(err183);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data71 === 'In' ||
-                                  data71 === 'NotIn' ||
-                                  data71 === 'Exists' ||
-                                  data71 === 'DoesNotExist'
+                                  data72 === 'In' ||
+                                  data72 === 'NotIn' ||
+                                  data72 === 'Exists' ||
+                                  data72 === 'DoesNotExist'
                                 )
                               ) {
-                                const err182 = {
+                                const err184 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40177,18 +40211,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err182];
+                                  vErrors = [err184];
                                 } else {
-                                  vErrors.push(err182);
+                                  vErrors.push(err184);
                                 }
                                 errors++;
                               }
                             }
-                            if (data69.values !== undefined) {
-                              const data72 = data69.values;
-                              if (Array.isArray(data72)) {
-                                if (data72.length > 32) {
-                                  const err183 = {
+                            if (data70.values !== undefined) {
+                              const data73 = data70.values;
+                              if (Array.isArray(data73)) {
+                                if (data73.length > 32) {
+                                  const err185 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40201,18 +40235,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err183];
+                                    vErrors = [err185];
                                   } else {
-                                    vErrors.push(err183);
+                                    vErrors.push(err185);
                                   }
                                   errors++;
                                 }
-                                const len11 = data72.length;
+                                const len11 = data73.length;
                                 for (let i12 = 0; i12 < len11; i12++) {
-                                  const data73 = data72[i12];
-                                  if (typeof data73 === 'string') {
-                                    if (data73.length > 63) {
-                                      const err184 = {
+                                  const data74 = data73[i12];
+                                  if (typeof data74 === 'string') {
+                                    if (data74.length > 63) {
+                                      const err186 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40226,14 +40260,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err184];
+                                        vErrors = [err186];
                                       } else {
-                                        vErrors.push(err184);
+                                        vErrors.push(err186);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err185 = {
+                                    const err187 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40247,15 +40281,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err185];
+                                      vErrors = [err187];
                                     } else {
-                                      vErrors.push(err185);
+                                      vErrors.push(err187);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err186 = {
+                                const err188 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40268,15 +40302,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err186];
+                                  vErrors = [err188];
                                 } else {
-                                  vErrors.push(err186);
+                                  vErrors.push(err188);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err187 = {
+                            const err189 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                               schemaPath:
@@ -40286,15 +40320,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err187];
+                              vErrors = [err189];
                             } else {
-                              vErrors.push(err187);
+                              vErrors.push(err189);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err188 = {
+                        const err190 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
@@ -40303,57 +40337,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err188];
+                          vErrors = [err190];
                         } else {
-                          vErrors.push(err188);
+                          vErrors.push(err190);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err189 = {
+                    const err191 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err189];
-                    } else {
-                      vErrors.push(err189);
-                    }
-                    errors++;
-                  }
-                }
-                if (data64.interface !== undefined) {
-                  const data74 = data64.interface;
-                  if (typeof data74 === 'string') {
-                    if (data74.length > 32) {
-                      const err190 = {
-                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                        schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 32 },
-                        message: 'must NOT have more than 32 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err190];
-                      } else {
-                        vErrors.push(err190);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err191 = {
-                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err191];
@@ -40363,10 +40361,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data64.direction !== undefined) {
-                  const data75 = data64.direction;
-                  if (typeof data75 !== 'string') {
-                    const err192 = {
+                if (data65.interface !== undefined) {
+                  const data75 = data65.interface;
+                  if (typeof data75 === 'string') {
+                    if (data75.length > 32) {
+                      const err192 = {
+                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err192];
+                      } else {
+                        vErrors.push(err192);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err193 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err193];
+                    } else {
+                      vErrors.push(err193);
+                    }
+                    errors++;
+                  }
+                }
+                if (data65.direction !== undefined) {
+                  const data76 = data65.direction;
+                  if (typeof data76 !== 'string') {
+                    const err194 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
@@ -40375,14 +40409,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err192];
+                      vErrors = [err194];
                     } else {
-                      vErrors.push(err192);
+                      vErrors.push(err194);
                     }
                     errors++;
                   }
-                  if (!(data75 === 'Ingress' || data75 === 'Egress' || data75 === 'Both')) {
-                    const err193 = {
+                  if (!(data76 === 'Ingress' || data76 === 'Egress' || data76 === 'Both')) {
+                    const err195 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
@@ -40394,15 +40428,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err193];
+                      vErrors = [err195];
                     } else {
-                      vErrors.push(err193);
+                      vErrors.push(err195);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err194 = {
+                const err196 = {
                   instancePath: instancePath + '/spec/mirroring/nodeMirror',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
                   keyword: 'type',
@@ -40410,17 +40444,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err194];
+                  vErrors = [err196];
                 } else {
-                  vErrors.push(err194);
+                  vErrors.push(err196);
                 }
                 errors++;
               }
             }
-            if (data51.sessionsPerNamespace !== undefined) {
-              const data76 = data51.sessionsPerNamespace;
-              if (!(typeof data76 == 'number' && !(data76 % 1) && !isNaN(data76) && isFinite(data76))) {
-                const err195 = {
+            if (data52.sessionsPerNamespace !== undefined) {
+              const data77 = data52.sessionsPerNamespace;
+              if (!(typeof data77 == 'number' && !(data77 % 1) && !isNaN(data77) && isFinite(data77))) {
+                const err197 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -40428,15 +40462,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err195];
+                  vErrors = [err197];
                 } else {
-                  vErrors.push(err195);
+                  vErrors.push(err197);
                 }
                 errors++;
               }
-              if (typeof data76 == 'number' && isFinite(data76)) {
-                if (data76 > 1000 || isNaN(data76)) {
-                  const err196 = {
+              if (typeof data77 == 'number' && isFinite(data77)) {
+                if (data77 > 1000 || isNaN(data77)) {
+                  const err198 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -40444,14 +40478,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err196];
+                    vErrors = [err198];
                   } else {
-                    vErrors.push(err196);
+                    vErrors.push(err198);
                   }
                   errors++;
                 }
-                if (data76 < 0 || isNaN(data76)) {
-                  const err197 = {
+                if (data77 < 0 || isNaN(data77)) {
+                  const err199 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -40459,16 +40493,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err197];
+                    vErrors = [err199];
                   } else {
-                    vErrors.push(err197);
+                    vErrors.push(err199);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err198 = {
+            const err200 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -40476,19 +40510,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err198];
+              vErrors = [err200];
             } else {
-              vErrors.push(err198);
+              vErrors.push(err200);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data77 = data3.database;
-          if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
-            for (const key16 in data77) {
+          const data78 = data3.database;
+          if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
+            for (const key16 in data78) {
               if (!(key16 === 'northbound' || key16 === 'southbound' || key16 === 'tlsSecret')) {
-                const err199 = {
+                const err201 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -40496,18 +40530,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err199];
+                  vErrors = [err201];
                 } else {
-                  vErrors.push(err199);
+                  vErrors.push(err201);
                 }
                 errors++;
               }
             }
-            if (data77.northbound !== undefined) {
-              const data78 = data77.northbound;
-              if (Array.isArray(data78)) {
-                if (data78.length > 5) {
-                  const err200 = {
+            if (data78.northbound !== undefined) {
+              const data79 = data78.northbound;
+              if (Array.isArray(data79)) {
+                if (data79.length > 5) {
+                  const err202 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -40515,14 +40549,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err200];
+                    vErrors = [err202];
                   } else {
-                    vErrors.push(err200);
+                    vErrors.push(err202);
                   }
                   errors++;
                 }
-                if (data78.length < 1) {
-                  const err201 = {
+                if (data79.length < 1) {
+                  const err203 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -40530,18 +40564,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err201];
+                    vErrors = [err203];
                   } else {
-                    vErrors.push(err201);
+                    vErrors.push(err203);
                   }
                   errors++;
                 }
-                const len12 = data78.length;
+                const len12 = data79.length;
                 for (let i13 = 0; i13 < len12; i13++) {
-                  const data79 = data78[i13];
-                  if (typeof data79 === 'string') {
-                    if (data79.length > 253) {
-                      const err202 = {
+                  const data80 = data79[i13];
+                  if (typeof data80 === 'string') {
+                    if (data80.length > 253) {
+                      const err204 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i13,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -40549,14 +40583,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err202];
+                        vErrors = [err204];
                       } else {
-                        vErrors.push(err202);
+                        vErrors.push(err204);
                       }
                       errors++;
                     }
                   } else {
-                    const err203 = {
+                    const err205 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i13,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -40564,15 +40598,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err203];
+                      vErrors = [err205];
                     } else {
-                      vErrors.push(err203);
+                      vErrors.push(err205);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err204 = {
+                const err206 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -40580,18 +40614,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err204];
+                  vErrors = [err206];
                 } else {
-                  vErrors.push(err204);
+                  vErrors.push(err206);
                 }
                 errors++;
               }
             }
-            if (data77.southbound !== undefined) {
-              const data80 = data77.southbound;
-              if (Array.isArray(data80)) {
-                if (data80.length > 5) {
-                  const err205 = {
+            if (data78.southbound !== undefined) {
+              const data81 = data78.southbound;
+              if (Array.isArray(data81)) {
+                if (data81.length > 5) {
+                  const err207 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -40599,14 +40633,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err205];
+                    vErrors = [err207];
                   } else {
-                    vErrors.push(err205);
+                    vErrors.push(err207);
                   }
                   errors++;
                 }
-                if (data80.length < 1) {
-                  const err206 = {
+                if (data81.length < 1) {
+                  const err208 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -40614,18 +40648,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err206];
+                    vErrors = [err208];
                   } else {
-                    vErrors.push(err206);
+                    vErrors.push(err208);
                   }
                   errors++;
                 }
-                const len13 = data80.length;
+                const len13 = data81.length;
                 for (let i14 = 0; i14 < len13; i14++) {
-                  const data81 = data80[i14];
-                  if (typeof data81 === 'string') {
-                    if (data81.length > 253) {
-                      const err207 = {
+                  const data82 = data81[i14];
+                  if (typeof data82 === 'string') {
+                    if (data82.length > 253) {
+                      const err209 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i14,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -40633,14 +40667,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err207];
+                        vErrors = [err209];
                       } else {
-                        vErrors.push(err207);
+                        vErrors.push(err209);
                       }
                       errors++;
                     }
                   } else {
-                    const err208 = {
+                    const err210 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i14,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -40648,54 +40682,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err208];
+                      vErrors = [err210];
                     } else {
-                      vErrors.push(err208);
+                      vErrors.push(err210);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err209 = {
+                const err211 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err209];
-                } else {
-                  vErrors.push(err209);
-                }
-                errors++;
-              }
-            }
-            if (data77.tlsSecret !== undefined) {
-              const data82 = data77.tlsSecret;
-              if (typeof data82 === 'string') {
-                if (data82.length > 253) {
-                  const err210 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err210];
-                  } else {
-                    vErrors.push(err210);
-                  }
-                  errors++;
-                }
-              } else {
-                const err211 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err211];
@@ -40705,8 +40705,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data78.tlsSecret !== undefined) {
+              const data83 = data78.tlsSecret;
+              if (typeof data83 === 'string') {
+                if (data83.length > 253) {
+                  const err212 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err212];
+                  } else {
+                    vErrors.push(err212);
+                  }
+                  errors++;
+                }
+              } else {
+                const err213 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err213];
+                } else {
+                  vErrors.push(err213);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err212 = {
+            const err214 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -40714,15 +40748,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err212];
+              vErrors = [err214];
             } else {
-              vErrors.push(err212);
+              vErrors.push(err214);
             }
             errors++;
           }
         }
       } else {
-        const err213 = {
+        const err215 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -40730,17 +40764,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err213];
+          vErrors = [err215];
         } else {
-          vErrors.push(err213);
+          vErrors.push(err215);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data83 = data.status;
-      if (!(data83 && typeof data83 == 'object' && !Array.isArray(data83))) {
-        const err214 = {
+      const data84 = data.status;
+      if (!(data84 && typeof data84 == 'object' && !Array.isArray(data84))) {
+        const err216 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -40748,15 +40782,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err214];
+          vErrors = [err216];
         } else {
-          vErrors.push(err214);
+          vErrors.push(err216);
         }
         errors++;
       }
     }
   } else {
-    const err215 = {
+    const err217 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -40764,9 +40798,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err215];
+      vErrors = [err217];
     } else {
-      vErrors.push(err215);
+      vErrors.push(err217);
     }
     errors++;
   }

@@ -1203,6 +1203,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
   NetworkConfig: {
     type: 'object',
     properties: {
+      role: { type: 'string', enum: ['Primary', 'Secondary'] },
       encapsulation: { type: 'string', enum: ['Geneve', 'VXLAN'] },
       encryption: { type: 'string', enum: ['Enabled', 'Disabled'] },
       hybridOverlay: {

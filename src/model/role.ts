@@ -1,0 +1,118 @@
+/**
+ * The role of an installation: Subnetes is either the cluster's network plugin (Primary), or it adds interfaces beside another plugin
+ * (Secondary). This file has the only table of each role's features. Other code asks for a feature by name, and never compares roles.
+ */
+import { defaultName, type NetworkConfigSpec } from '../api/index.ts';
+import type { Derivation, World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+import type { Finding } from './verdict.ts';
+
+/** The value of `NetworkConfig.spec.role` and of the flag `--role`. */
+export type Role = NonNullable<NetworkConfigSpec['role']>;
+
+interface FeatureEntry {
+  /** The role that has the feature. What both roles have is not listed. */
+  readonly role: Role;
+  /** What a user can do in the other role. Only features that a user can ask for have it. */
+  readonly instead?: string;
+}
+
+const features = {
+  /** Subnetes gives every pod its eth0. */
+  mainInterface: {
+    role: 'Primary',
+    instead: 'Name an additional interface that a NetworkAttachment gives the pods, for example net1.',
+  },
+  /** The container runtime calls our CNI plugin after another plugin, through a drop-in file. */
+  dropIn: { role: 'Secondary' },
+  /** The controller creates the Vpc and the Subnet named default. */
+  defaultNetwork: { role: 'Primary' },
+  /** Subnetes replaces kube-proxy. Otherwise it serves only Services that are labelled for it, and only inside Vpcs. */
+  serviceProxy: { role: 'Primary' },
+  /** The controller writes on objects that it does not own: conditions and labels of Nodes, and the status of policies. */
+  foreignWrites: { role: 'Primary' },
+  /** The agent changes settings that the whole node shares, such as the size of the connection table. */
+  nodeSettings: { role: 'Primary' },
+  /** The agent may move a NIC that has an address or a master into a bridge. */
+  sharedUplinks: { role: 'Primary', instead: 'Use a NIC or a VLAN interface that has no address and no master.' },
+  subnetSelection: {
+    role: 'Primary',
+    instead:
+      "Remove the field, list the pods' namespaces in spec.allowedNamespaces, and select the pods with a NetworkAttachment.",
+  },
+  claimedMainInterface: { role: 'Primary', instead: 'Write spec.interfaces: Additional.' },
+  systemAttachments: {
+    role: 'Primary',
+    instead: 'Write spec.provision: OnRequest, or run the pods in another namespace.',
+  },
+  egress: {
+    role: 'Primary',
+    instead:
+      'Give the Vpc a Gateway, and list the destinations in spec.routes of the NetworkAttachment. For a source address of its own, give a pod a floating IP.',
+  },
+  servicesForNodes: {
+    role: 'Primary',
+    instead: 'Remove the field, and publish the Service on a Gateway with a LoadBalancerIPPool.',
+  },
+  serviceExports: {
+    role: 'Primary',
+    instead: "Connect the Vpcs of both clusters with a VpcPeering, and use the pods' fixed addresses.",
+  },
+  domainNames: { role: 'Primary', instead: 'List the address ranges of the destinations.' },
+  hybridOverlay: { role: 'Primary', instead: 'Remove the field, and let the other plugin connect these nodes.' },
+  dpdk: { role: 'Primary', instead: 'Remove the field. For fast interfaces, use SR-IOV virtual functions.' },
+  userspaceDatapath: { role: 'Primary', instead: 'Load the kernel module openvswitch on every node.' },
+  move: { role: 'Primary', instead: 'Uninstall Subnetes, and install it again without --secondary.' },
+} as const satisfies Readonly<Record<string, FeatureEntry>>;
+
+/** Something that only one role has. */
+export type RoleFeature = keyof typeof features;
+
+/** A feature that a user can ask for, and that therefore has an alternative. */
+export type RefusableFeature = {
+  [Name in RoleFeature]: (typeof features)[Name] extends { readonly instead: string } ? Name : never;
+}[RoleFeature];
+
+/** The role that the spec of a NetworkConfig, or any other settings, name. */
+export const roleIn = (spec: { readonly role?: Role | undefined } | undefined): Role => spec?.role ?? 'Primary';
+
+/** Reads a role in upper or lower case; `undefined` if the text is no role. */
+export const parseRole = (text: string): Role | undefined =>
+  (['Primary', 'Secondary'] as const).find((role) => role.toLowerCase() === text.toLowerCase());
+
+/** Whether a role has a feature. */
+export const roleHas = (role: Role, feature: RoleFeature): boolean => features[feature].role === role;
+
+/** A derivation, so that other edits of the NetworkConfig recompute nothing that depends on the role. */
+const currentRole: Derivation<Inputs, Role> = {
+  name: 'currentRole',
+  compute: (world) => roleIn(world.get('Program', defaultName) ?? world.get('NetworkConfig', defaultName)?.spec),
+};
+
+/** The role in effect. A running program keeps the role of its flag, whatever happens to the NetworkConfig. */
+export const roleOf = (world: World<Inputs>): Role => world.derive(currentRole, '');
+
+/** Whether the installation has a feature. */
+export const hasFeature = (world: World<Inputs>, feature: RoleFeature): boolean => roleHas(roleOf(world), feature);
+
+/**
+ * The refusal of a feature, with its alternative; `undefined` if the role has the feature.
+ * @param subject what the user asked for, as the subject of a sentence, for example `spec.default`
+ */
+export function roleRefusal(role: Role, feature: RefusableFeature, subject: string): Finding | undefined {
+  if (roleHas(role, feature)) return undefined;
+  return {
+    reason: 'NotPrimary',
+    message: `${subject} is not supported, because Subnetes runs beside another network plugin in this cluster. ${features[feature].instead}`,
+  };
+}
+
+/** Why a program that was started with `--role` must change nothing; `undefined` if the NetworkConfig has the same role. */
+export function roleMismatch(flag: Role, spec: { readonly role?: Role | undefined }): Finding | undefined {
+  if (roleIn(spec) === flag) return undefined;
+  const stored = spec.role === undefined ? 'has no spec.role, which means Primary' : `has spec.role: ${spec.role}`;
+  return {
+    reason: 'RoleMismatch',
+    message: `Subnetes changes nothing, because it was started with --role=${flag} and the NetworkConfig ${stored}. If the NetworkConfig is wrong, delete it and create it again with spec.role: ${flag}. If the flag is wrong, apply the installation's manifests again with the role ${roleIn(spec)}.`,
+  };
+}
