@@ -55,7 +55,7 @@ export interface Served {
 export const joinBlocks = ({ world }: Known, vpc: string): readonly Block[] =>
   joinCidrsOf(world, vpc).map((cidr) => ({ cidr: formatCidr(cidr) }));
 
-/** The networks from which the clients of an exposed Service reach a private Vpc after SNAT. */
+/** The networks from which nodes, and the clients of an exposed Service, reach a private Vpc after SNAT. */
 const serviceLinkBlocks: readonly Block[] = Object.values(internalRanges.serviceLink).map((cidr) => ({ cidr }));
 
 export const vpcOfPod = ({ world }: Pick<Known, 'world'>, pod: PodFacts): string =>
@@ -110,6 +110,7 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
   const anybody = outsideBlocks(known, vpc);
   const join = joinBlocks(known, vpc);
   const nodes = join.length > 0 ? join : anybody;
+  const isPrivate = join.length === 0 && known.world.get('Vpc', vpc) !== undefined;
   const ofServices = servedBy(known, pod).flatMap(({ service, entry, port }) => {
     const { type, meta, externalLocal, externalIPs, sourceRanges } = service;
     const key = `${meta.namespace}/${meta.name}`;
@@ -137,7 +138,7 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
       return door(type, sourceRanges.length > 0 ? [...join, ...sourceRanges.map((cidr) => ({ cidr }))] : anybody);
     if (type === 'LoadBalancer' || type === 'NodePort') return door(type, externalLocal ? anybody : nodes);
     if (externalIPs.length > 0) return door('externalIPs', externalLocal ? anybody : nodes);
-    return called.has(`${key}:${entry.port}`) ? door('webhook or API', nodes) : [];
+    return called.has(`${key}:${entry.port}`) ? door('webhook or API', isPrivate ? serviceLinkBlocks : nodes) : [];
   });
   const hostPorts = pod.ports.flatMap(({ hostPort, protocol, port }) => {
     const name = `hostPort ${hostPort}`;

@@ -62,6 +62,14 @@ describe('suggested policies in a cluster', () => {
       assert.deepEqual(ingress(fields), [rule(8443, ...nodes)], fields);
     assert.deepEqual(ingress('', hook), [rule(8443, ...nodes)]);
     assert.equal(ingress(''), undefined);
+    const inPrivateVpc = objects(
+      '{apiVersion: subnetes.io/v1alpha1, kind: Vpc, metadata: {name: shop}}',
+      '{apiVersion: subnetes.io/v1alpha1, kind: Subnet, metadata: {name: shop}, spec: {vpc: shop, cidrs: [10.1.0.0/24], namespaceSelector: {}}}',
+      service('web', ''),
+    );
+    assert.deepEqual(run(usual, inPrivateVpc, deployment('web'), hook).spec('web')?.ingress, [
+      rule(8443, { ipBlock: { cidr: 'fdc7:9b1e:5ad2:4::/64' } }, { ipBlock: { cidr: '169.254.32.0/19' } }),
+    ]);
     const local = 'type: LoadBalancer, externalTrafficPolicy: Local,';
     assert.match(JSON.stringify(ingress(local)), /"0\.0\.0\.0\/0","except":\["10\.244\.0\.0\/16"\]/);
     assert.deepEqual(ingress(`${local} loadBalancerSourceRanges: [1.2.3.0/24],`), [
