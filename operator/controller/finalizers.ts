@@ -15,6 +15,7 @@ import { apiVersion, defaultName, inUseFinalizer, labels, timestamp } from '../.
 import { KubeError, type KubeObject } from '../../src/kube/index.ts';
 import type { Inputs } from '../../src/model/facts.ts';
 import { ownerReferenceOf } from '../../src/model/kubernetes/stateful-sets.ts';
+import { hasFeature } from '../../src/model/role.ts';
 import { sources } from '../../src/model/sources.ts';
 import type { World } from '../../src/store/store.ts';
 import { newOwner } from '../../src/topology/addressing/ownerless-ips.ts';
@@ -124,7 +125,8 @@ export class Finalizers {
 
   /** Creates Vpc and Subnet `default` once. If they are deleted later, they stay deleted. */
   async #makeDefaults(key: string): Promise<void> {
-    const config: Inputs['NetworkConfig'] | undefined = this.#context.store.world.get('NetworkConfig', key);
+    const { world } = this.#context.store;
+    const config: Inputs['NetworkConfig'] | undefined = world.get('NetworkConfig', key);
     if (!config) return;
     if (config.defaultsCreated) {
       // An upgrade must evict nothing, and must not turn Subnets red because of pods that were misplaced before it.
@@ -134,12 +136,18 @@ export class Finalizers {
     }
     // Only a new installation comes here. The verdict is recorded first, so that no pod ever has the other one.
     if (!config.initialEnforcement || !config.initialMisplacedPods) {
-      const status = { policyEnforcement: 'Strict', policyRanges: 'Exact', misplacedPods: 'Evict' };
+      const status = {
+        policyEnforcement: 'Strict',
+        policyRanges: 'Exact',
+        misplacedPods: hasFeature(world, 'eviction') ? 'Evict' : 'Report',
+      };
       await patchAt(this.#context, 'NetworkConfig', key, { status }, 'status');
     }
-    await this.#make('Vpc', { nodeAttachment: {} });
-    const cidrs = config.spec.podCidrs ?? [];
-    if (cidrs.length > 0) await this.#make('Subnet', { vpc: defaultName, default: true, cidrs });
+    if (hasFeature(world, 'defaultNetwork')) {
+      await this.#make('Vpc', { nodeAttachment: {} });
+      const cidrs = config.spec.podCidrs ?? [];
+      if (cidrs.length > 0) await this.#make('Subnet', { vpc: defaultName, default: true, cidrs });
+    }
     await patchAt(this.#context, 'NetworkConfig', key, { status: { defaultsCreated: true } }, 'status');
   }
 

@@ -3,13 +3,14 @@
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { areLeaseTimes, KubeClient, loadConnection } from '../../src/kube/index.ts';
-import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
+import { createLog, createMetrics, HealthServer, onShutdown, readFlags, readRole } from '../process/index.ts';
 import { Controller } from './controller.ts';
 import { controllerFlags } from './flags.ts';
 import { growHeapUntil } from './growing-heap.ts';
 import { OvnMetrics } from './ovn-metrics.ts';
 
 const { values } = readFlags('controller', controllerFlags);
+const role = readRole('controller', values.role, process.exit);
 
 const log = createLog({
   format: process.stderr.isTTY ? 'plain' : 'json',
@@ -54,6 +55,7 @@ const tls = await tlsFiles();
 new OvnMetrics(metrics.registry, { client: new KubeClient(connection), tlsFiles: tls, log });
 const controller = new Controller({
   connection,
+  role,
   database: {
     northbound: list(values.northbound),
     southbound: list(values.southbound),

@@ -1,6 +1,8 @@
 /** The controller's stages, which act on changes of the store while this process leads. A new stage needs one line in the list. */
+
 import type { Registry } from 'prom-client';
 import type { EventRecorder } from '../../src/kube/index.ts';
+import { hasFeature, type RoleFeature } from '../../src/model/role.ts';
 import type { OvsdbClient } from '../../src/ovsdb/index.ts';
 import { backupNotesStage } from './allocation/backup-notes.ts';
 import { Evictions } from './allocation/evictions.ts';
@@ -49,16 +51,24 @@ interface StageServices {
   readonly installation: string;
 }
 
+type StageFactory = (context: StageContext, services: StageServices) => ControllerStage | undefined;
+
+/** A stage that exists only if the installation's role has a feature. */
+const onlyWith =
+  (feature: RoleFeature, create: StageFactory): StageFactory =>
+  (context, services) =>
+    hasFeature(context.store.world, feature) ? create(context, services) : undefined;
+
 /** The stages are activated in this order, after the allocator. */
-export const stageFactories: readonly ((context: StageContext, services: StageServices) => ControllerStage)[] = [
+export const stageFactories: readonly StageFactory[] = [
   (context) => new Finalizers(context),
   (context, { events }) => new VpcClaims(context, events),
   (context, { events }) => new Reporter(context, events),
-  (context, { events }) => new Evictions(context, events),
+  onlyWith('eviction', (context, { events }) => new Evictions(context, events)),
   (context, { events }) => new LoadBalancerStatus(context, events),
   serviceConditionsStage,
   (context, { events }) => noticesStage(context, events),
-  balancedLabels,
+  onlyWith('serviceProxy', balancedLabels),
   serviceLinkNumbersStage,
   endpointSlicesStage,
   attachmentDefinitionsStage,
@@ -66,13 +76,13 @@ export const stageFactories: readonly ((context: StageContext, services: StageSe
   serviceImportsStage,
   (context) => new RouterAddresses(context),
   backupNotesStage,
-  (context) => new ClusterPolicyStatus(context),
+  onlyWith('foreignWrites', (context) => new ClusterPolicyStatus(context)),
   (context, { events }) => oversizePoliciesStage(context, events),
   (context, { northbound, installation }) => new NamesProgress(context, northbound, { installation }),
   (context) => new AgentPresence(context),
   nodeLabels,
   (context) => new Hearings(context),
-  (context, { events }) => hybridAnnotationsStage(context, events),
+  onlyWith('hybridOverlay', (context, { events }) => hybridAnnotationsStage(context, events)),
   (context, { registry }) => new Encryption(context, registry),
   ({ feed, store, log }, { southbound }) => new ChassisSweeper({ database: southbound, feed, store, log }),
   (context, { northbound, southbound }) => new Flows(context, { northbound, southbound }),

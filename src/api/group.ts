@@ -85,3 +85,7 @@ export const overflowAnnotation = `${group}/overflow-from`;
 
 /** `reason` of a Node's condition NetworkUnavailable while its agent is lost. It is stored in clusters: never change it. */
 export const agentAwayReason = 'SubnetesAgentAway';
+
+/** Kubernetes' label for a Service that kube-proxy must ignore, and the value that hands the Service to Subnetes. */
+export const proxyNameLabel = 'service.kubernetes.io/service-proxy-name';
+export const ownProxyName = 'subnetes';

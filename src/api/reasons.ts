@@ -1576,6 +1576,7 @@ export const reasonEntries = [
     status: 'False',
     kinds: ['NodeNetwork', 'NetworkAttachment'],
     endedBy: 'person',
+    rank: 125,
     traits: ['fromNodes', 'hasTunnels'],
     meaning:
       "A node's container runtime does not call Subnetes after the other network plugin, so pods on that node start without the interfaces of NetworkAttachments with provision: WithPod.",

@@ -39,6 +39,8 @@ export const addressedPodsOfNode = indexName('Pod with an address by node');
 export const podsOfMachine = indexName('Pod by virtual machine');
 /** Pods that KubeVirt created for a live migration and that have not ended, by namespace. */
 export const migrationPodsOfNamespace = indexName('Pod of a migration by namespace');
+/** The IPs of a pod's additional interfaces, by the uid of the pod that they are bound to. */
+export const additionalIpsByPod = indexName('additional IP by pod');
 /** The IPs of a virtual machine's interfaces, by `namespace/name` of the machine. */
 export const ipsOfMachine = indexName('IP by virtual machine');
 /** The IPs of virtual machines that migrate, according to their status, by Subnet. */
@@ -263,6 +265,11 @@ export const indexes: readonly Index<Inputs>[] = [
             ),
           ]
         : [],
+  },
+  {
+    name: additionalIpsByPod,
+    kind: 'IP',
+    values: ({ bound, spec }: IPFacts) => (bound && !spec.floating && spec.interface !== 'eth0' ? [bound.uid] : []),
   },
   {
     name: floatingByTarget,

@@ -2,10 +2,11 @@
  * The role of an installation: Subnetes is either the cluster's network plugin (Primary), or it adds interfaces beside another plugin
  * (Secondary). This file has the only table of each role's features. Other code asks for a feature by name, and never compares roles.
  */
+import { ownProxyName, proxyNameLabel } from '../api/group.ts';
 import { defaultName, type NetworkConfigSpec } from '../api/index.ts';
 import type { Derivation, World } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
-import type { Finding } from './verdict.ts';
+import { type Finding, noNetworkConfig } from './verdict.ts';
 
 /** The value of `NetworkConfig.spec.role` and of the flag `--role`. */
 export type Role = NonNullable<NetworkConfigSpec['role']>;
@@ -28,8 +29,24 @@ const features = {
   /** The controller creates the Vpc and the Subnet named default. */
   defaultNetwork: { role: 'Primary' },
   /** Subnetes replaces kube-proxy. Otherwise it serves only Services that are labelled for it, and only inside Vpcs. */
-  serviceProxy: { role: 'Primary' },
-  /** The controller writes on objects that it does not own: conditions and labels of Nodes, and the status of policies. */
+  serviceProxy: {
+    role: 'Primary',
+    instead: `Give the Service the label ${proxyNameLabel}: ${ownProxyName}, so that kube-proxy ignores it.`,
+  },
+  serviceSelectors: {
+    role: 'Primary',
+    instead: 'Create the Service again without spec.selector, and list it in spec.services of a NetworkAttachment.',
+  },
+  nodePorts: {
+    role: 'Primary',
+    instead:
+      'Create the Service again with type: LoadBalancer and loadBalancerClass: subnetes.io/pool, so that a Gateway serves it.',
+  },
+  poolRanges: {
+    role: 'Primary',
+    instead: 'Create the pool again with spec.subnet, so that Gateways serve addresses of that External Subnet.',
+  },
+  /** The controller writes on objects that it does not own: conditions of Nodes, and the status of policies. */
   foreignWrites: { role: 'Primary' },
   /** The agent changes settings that the whole node shares, such as the size of the connection table. */
   nodeSettings: { role: 'Primary' },
@@ -40,7 +57,33 @@ const features = {
     instead:
       "Remove the field, list the pods' namespaces in spec.allowedNamespaces, and select the pods with a NetworkAttachment.",
   },
-  claimedMainInterface: { role: 'Primary', instead: 'Write spec.interfaces: Additional.' },
+  mainAddresses: {
+    role: 'Primary',
+    instead: 'Create the IP again with the interface of a NetworkAttachment in spec.interface, for example net1.',
+  },
+  mainDevices: {
+    role: 'Primary',
+    instead: 'Create the NetworkAttachment again with spec.subnet and an additional interface, for example net1.',
+  },
+  mainSecurityGroups: {
+    role: 'Primary',
+    instead: 'Remove spec.interfaces to cover all additional interfaces, and protect eth0 with a NetworkPolicy.',
+  },
+  /** The controller evicts pods that started just before their network. */
+  eviction: {
+    role: 'Primary',
+    instead: 'Remove the field, and delete the pods that a NetworkAttachment lists as pending.',
+  },
+  /** A node has an interface and routes in a Vpc. Calico would take the address of that interface for the node's. */
+  nodeAttachment: {
+    role: 'Primary',
+    instead: 'Remove the field. To leave through the nodes, give the Vpc a Gateway with external.nodeAddress.',
+  },
+  nodeEgressWithoutSnat: {
+    role: 'Primary',
+    instead: 'Remove egress.snat and egress.snatExceptions, or leave through a Gateway on a physical network.',
+  },
+  claimedMainInterface: { role: 'Primary', instead: 'Create the VpcClass again with spec.interfaces: Additional.' },
   systemAttachments: {
     role: 'Primary',
     instead: 'Write spec.provision: OnRequest, or run the pods in another namespace.',
@@ -95,6 +138,10 @@ export const roleOf = (world: World<Inputs>): Role => world.derive(currentRole, 
 /** Whether the installation has a feature. */
 export const hasFeature = (world: World<Inputs>, feature: RoleFeature): boolean => roleHas(roleOf(world), feature);
 
+/** The pod ranges of the other network plugin; none if Subnetes gives pods their eth0. */
+export const otherPluginCidrs = (world: World<Inputs>): readonly string[] =>
+  hasFeature(world, 'mainInterface') ? [] : (world.get('NetworkConfig', defaultName)?.spec.podCidrs ?? []);
+
 /**
  * The refusal of a feature, with its alternative; `undefined` if the role has the feature.
  * @param subject what the user asked for, as the subject of a sentence, for example `spec.default`
@@ -114,5 +161,14 @@ export function roleMismatch(flag: Role, spec: { readonly role?: Role | undefine
   return {
     reason: 'RoleMismatch',
     message: `Subnetes changes nothing, because it was started with --role=${flag} and the NetworkConfig ${stored}. If the NetworkConfig is wrong, delete it and create it again with spec.role: ${flag}. If the flag is wrong, apply the installation's manifests again with the role ${roleIn(spec)}.`,
+  };
+}
+
+/** The finding of every kind while there is no NetworkConfig. Only the primary role works with an empty one. */
+export function missingConfig(world: World<Inputs>): Finding {
+  if (hasFeature(world, 'defaultNetwork')) return noNetworkConfig;
+  return {
+    reason: noNetworkConfig.reason,
+    message: `There is no NetworkConfig "default", which holds the settings of this installation. Create it with spec.role: ${roleOf(world)}, and with the other network plugin's ranges in spec.podCidrs and spec.serviceCidrs.`,
   };
 }

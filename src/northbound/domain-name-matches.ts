@@ -1,5 +1,7 @@
 /** Domain names in rules for egress: address sets of what DNS answers said, one for each name and family. */
+
 import type { PolicyPort } from '../model/kubernetes/kubernetes.ts';
+import { hasFeature } from '../model/role.ts';
 import type { Family } from '../net/address.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import { ownEnd, portMatch } from './policy-matches.ts';
@@ -23,7 +25,7 @@ export function domainNameMatches(
   names: readonly string[],
   ports: readonly PolicyPort[],
 ): readonly TrafficMatch[] {
-  if (names.length === 0) return [];
+  if (names.length === 0 || !hasFeature(view.world, 'domainNames')) return [];
   const on = ports.length === 0 ? '' : ` && (${ports.map(portMatch).join(' || ')})`;
   return (['ipv4', 'ipv6'] as const).flatMap((family) => {
     const ip = ipOf(family);

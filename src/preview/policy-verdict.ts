@@ -2,6 +2,7 @@
  * What policies say about one new connection, without OVN: tier Admin, then NetworkPolicies and SecurityGroups, then tier Baseline, as in
  * src/northbound/priorities.ts. It asks selectors and not sets, so it also judges pods that no longer exist.
  */
+
 import type { SecurityGroupRule } from '../api/index.ts';
 import { mainInterface } from '../model/addressing/pod-ip.ts';
 import type { Inputs } from '../model/facts.ts';
@@ -25,6 +26,7 @@ import type { Derivation, World } from '../store/store.ts';
 import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
 import { attachedVpcs, joinCidrsOf } from '../topology/addressing/join-network.ts';
 import { blockOf, strictNetworks } from '../topology/policies/node-blocks.ts';
+import { defaultGroupInterfaces } from '../topology/policies/pod-set-members.ts';
 import { attachedVpcOf } from '../topology/services/services.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -291,8 +293,8 @@ class Question {
     const group = this.#world.get('SecurityGroup', key);
     if (!pod) return isHidden && !key.startsWith(`${this.#own.pod?.namespace}/`) ? undefined : false;
     if (group?.meta.namespace !== pod.namespace) return false;
-    const { podSelector, ipSelector, interfaces = [mainInterface] } = group.spec;
-    const isOn = interfaces.includes(pod.interface ?? mainInterface);
+    const { podSelector, ipSelector, interfaces = defaultGroupInterfaces(this.#world) } = group.spec;
+    const isOn = interfaces?.includes(pod.interface ?? mainInterface) ?? true;
     return (isOn && selects(podSelector, pod.labels)) || selects(ipSelector, pod.ipLabels ?? {});
   }
 }

@@ -31,6 +31,8 @@ import { paced, type Tick } from '../manifests/tick.ts';
 import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { indexes, ipsByAddress } from '../model/indexes.ts';
+import { isRunning } from '../model/kubernetes/kubernetes.ts';
+import { hasFeature } from '../model/role.ts';
 import { type SourceKind, sources } from '../model/sources.ts';
 import type { Finding } from '../model/verdict.ts';
 import { formatAddress } from '../net/address.ts';
@@ -38,7 +40,7 @@ import type { Atom, Uuid, Value } from '../ovsdb/index.ts';
 import { Assembly } from '../reconcile/assemble.ts';
 import { nothing, type Output, whole } from '../reconcile/output.ts';
 import { Store, type World } from '../store/store.ts';
-import { addressesOf, portOf } from '../topology/addressing/ip.ts';
+import { addressesOf, podKeyOf, portOf } from '../topology/addressing/ip.ts';
 import { isSound } from '../topology/addressing/ip-findings.ts';
 import { needsRouterIp, routerIp } from '../topology/addressing/physical-subnets.ts';
 import { subnetNetwork } from '../topology/addressing/subnets.ts';
@@ -180,7 +182,18 @@ class Run implements Simulation {
       !this.world
         .list(ipsByAddress, ip.spec.subnet, address)
         .some((other) => Object.values(this.world.get('IP', other)!.held).includes(address));
-    this.#store.put('Port', portOf(ip), { up: ip.bound !== undefined, addresses: addresses.filter(isFree) });
+    this.#store.put('Port', portOf(ip), {
+      up: ip.bound !== undefined && !this.#startedWithout(ip),
+      addresses: addresses.filter(isFree),
+    });
+  }
+
+  /** Beside another plugin, a pod that already runs in the cluster gets an IP in reserve, but no interface. */
+  #startedWithout(ip: Inputs['IP']): boolean {
+    if (ip.wasUp || hasFeature(this.world, 'mainInterface')) return false;
+    const key = podKeyOf(ip);
+    const pod = this.world.get('Pod', key);
+    return pod !== undefined && isRunning(pod) && !isPlanned(this.objects.get(`Pod/${key}`)!);
   }
 
   #putFacts(object: StoredObject): void {

@@ -1,8 +1,10 @@
 /** What a cluster has although manifests seldom name it. */
+
 import { specDefaults } from '../api/generated/kinds.ts';
 import { apiVersion, defaultName } from '../api/index.ts';
 import { anyNode, isSource, ownKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
+import { type Role, roleHas, roleIn } from '../model/role.ts';
 
 /** Of what the controller creates once. It is older than all that is applied now, so it wins conflicts, and kubectl wrote none of its fields. */
 const initial = { name: defaultName, creationTimestamp: '1970-01-01T00:00:00Z', managedFields: [] };
@@ -10,6 +12,12 @@ const defaultVpc: ManifestObject = { apiVersion, kind: 'Vpc', metadata: initial,
 /** Whatever the nodes are called: some FlowExports want the same ones. */
 const node: ManifestObject = { apiVersion: 'v1', kind: 'Node', metadata: { name: anyNode } };
 const config: ManifestObject = { apiVersion, kind: 'NetworkConfig', metadata: { name: defaultName } };
+
+/** The role of the first NetworkConfig among some objects; `undefined` if there is none. */
+function roleAmong(objects: readonly ManifestObject[]): Role | undefined {
+  const own = objects.find((each) => ownKind(each) === 'NetworkConfig');
+  return own && roleIn(own.spec);
+}
 
 /**
  * The objects of files that stand for a cluster, with its default network: few people keep in files what the controller creates.
@@ -23,6 +31,8 @@ export function asCluster(
     objects.find((each) => ownKind(each) === kind && each.metadata.name === defaultName);
   const own = find(present, 'NetworkConfig');
   if (own?.status?.defaultsCreated) return present;
+  const role = roleAmong([...present, ...later]);
+  if (!roleHas(roleIn({ role }), 'defaultNetwork')) return [...surroundings(present, role), ...present];
   const told = own
     ? own.spec?.podCidrs
     : (find(later, 'NetworkConfig')?.spec?.podCidrs ?? find(later, 'Subnet')?.spec?.cidrs);
@@ -36,13 +46,22 @@ export function asCluster(
   ];
 }
 
-/** The objects to add to those of the manifests. */
-export function surroundings(present: readonly ManifestObject[]): readonly ManifestObject[] {
+/**
+ * The objects to add to those of the manifests.
+ * @param assumedRole the installation's role, if the manifests have no NetworkConfig
+ */
+export function surroundings(present: readonly ManifestObject[], assumedRole?: Role): readonly ManifestObject[] {
   const own = present.filter(isSource);
+  const role = roleIn({ role: roleAmong(own) ?? assumedRole });
+  const hasDefaults = roleHas(role, 'defaultNetwork');
+  // Only the cluster knows the ranges of the other plugin.
+  const assumed = hasDefaults ? config : { ...config, spec: { role, podCidrs: [] } };
   return [
     ...(own.some(({ kind }) => kind === 'Node') ? [] : [node]),
-    ...(own.some((each) => each.kind === 'Vpc' && each.metadata.name === defaultName) ? [] : [defaultVpc]),
-    ...(own.some(({ kind }) => kind === 'NetworkConfig') ? [] : [config]),
+    ...(!hasDefaults || own.some((each) => each.kind === 'Vpc' && each.metadata.name === defaultName)
+      ? []
+      : [defaultVpc]),
+    ...(own.some(({ kind }) => kind === 'NetworkConfig') ? [] : [assumed]),
   ];
 }
 

@@ -5,9 +5,11 @@
  *
  * The read begins when a pod is first seen. Usually it ends before the pod has a node or its turn in a burst.
  */
+
 import { type PodNeed, podNeed } from '../../../src/allocation/need.ts';
 import { ipOfPod, mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import type { StageContext } from '../stage.ts';
 import { UncachedRead } from './uncached-read.ts';
 
@@ -50,6 +52,8 @@ export class CommittedSubnets {
   /** Begins to read for a pod that will need an address. */
   #expect(key: string, pod: Inputs['Pod']): void {
     if (pod.hostNetwork || pod.terminal || pod.meta.deleting) return;
+    // Beside another plugin, most pods never need an address, and must cost no request.
+    if (!hasFeature(this.#context.store.world, 'mainInterface')) return;
     if (ipOfPod(this.#context.store.world, pod.meta) !== undefined) return;
     // The caller that needs the answer sees the error and retries.
     this.#readFor(key, pod).catch(() => {});

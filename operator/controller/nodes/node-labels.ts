@@ -1,7 +1,9 @@
 /** Labels the nodes on which the DaemonSets of BGP and of DPDK are to have a pod. Other nodes never pull these images. */
+
 import { dpdkLabel, speakerLabel } from '../../../src/api/group.ts';
 import { KubeError } from '../../../src/kube/index.ts';
 import { labelOf } from '../../../src/model/kubernetes/selector.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { needsSpeaker } from '../../../src/topology/bgp/peers.ts';
 import { Stage, type StageContext } from '../stage.ts';
@@ -18,7 +20,7 @@ export const nodeLabels = (context: StageContext): Stage =>
       if (!node) return undefined;
       const wanted: Labels = {
         [speakerLabel]: world.derive(needsSpeaker, name) ? 'true' : null,
-        [dpdkLabel]: world.get('NodeNetwork', name)?.spec.dpdk ? 'true' : null,
+        [dpdkLabel]: world.get('NodeNetwork', name)?.spec.dpdk && hasFeature(world, 'dpdk') ? 'true' : null,
       };
       const wrong = Object.entries(wanted).filter(([key, value]) => (labelOf(node.labels, key) ?? null) !== value);
       return wrong.length > 0 ? Object.fromEntries(wrong) : undefined;

@@ -5,6 +5,7 @@ import { sources } from '../../../src/model/sources.ts';
 import { retentionNotices } from '../../../src/topology/addressing/virtual-machines.ts';
 import {
   bandwidthNotices,
+  clusterPolicyNotices,
   hostPortNotices,
   type Notice,
   policyNotices,
@@ -12,7 +13,7 @@ import {
 } from '../../../src/topology/policies/notices.ts';
 import { type Concern, Stage, type StageContext } from '../stage.ts';
 
-type Subject = 'Service' | 'Pod' | 'NetworkPolicy' | 'VirtualMachine';
+type Subject = 'Service' | 'Pod' | 'NetworkPolicy' | 'ClusterNetworkPolicy' | 'VirtualMachine';
 type Notices = readonly Notice[];
 
 /** The stage. */
@@ -31,7 +32,13 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
       const object: Inputs[Subject] | undefined = world.get(kind, key);
       if (!object) return false;
       const { name, namespace, uid } = object.meta;
-      const regarding = { apiVersion: apiVersionOf(sources[kind].type), kind, name, namespace, uid };
+      const regarding = {
+        apiVersion: apiVersionOf(sources[kind].type),
+        kind,
+        name,
+        namespace: namespace || undefined,
+        uid,
+      };
       for (const { reason, message } of notices)
         if (!told.get(id)?.includes(message))
           events.record({ regarding, type: 'Warning', action: 'Check', reason, note: message });
@@ -48,6 +55,7 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
     .add(concern('Service', serviceNotices))
     .add(concern('VirtualMachine', retentionNotices))
     .add(concern('NetworkPolicy', policyNotices))
+    .add(concern('ClusterNetworkPolicy', clusterPolicyNotices))
     .add({
       ...concern('Pod', (now, key) => [...hostPortNotices(now, key), ...bandwidthNotices(now, key)]),
       skips(facts) {

@@ -1,6 +1,8 @@
 /** What `kubectl get vout` shows. */
+
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import { verdict } from '../../model/verdict.ts';
 import { familyName } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
@@ -19,6 +21,17 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   const egress = world.get('Egress', name);
   const way = world.derive(egressWay, name);
   const rows = programmed(world, `Egress/${name}`);
+  const refusal = egress && refusalOf(world, 'Egress', egress);
+  if (refusal && rows) {
+    const refused = verdict('Accepted', refusal);
+    const verdicts = {
+      Accepted: refused,
+      ResolvedRefs: verdict('ResolvedRefs', undefined),
+      Programmed: rows,
+      Ready: refused,
+    };
+    return { verdicts, status: {} };
+  }
   if (!egress || !way || !rows) return undefined;
   const pods = world.derive(podsOfEgress, name);
   const written = rows.reason === 'Programmed' && way.state === 'inForce';

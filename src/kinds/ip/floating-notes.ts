@@ -2,6 +2,8 @@
 
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
+import { isRunning } from '../../model/kubernetes/kubernetes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { type Address, familyName, formatAddress } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { addressesOf, portOf } from '../../topology/addressing/ip.ts';
@@ -22,7 +24,7 @@ export function whyIdle(world: World<Inputs>, ip: IPFacts): string {
       return `Pod ${name} has the addresses of its node (hostNetwork: true), so it can't have a floating address. Choose another target.`;
     const [first] = addressesIn(world, ip);
     if (first && ipOfPod(world, pod.meta, networkInterface) !== undefined) return withoutFamily(ip, first);
-    if (ipOfPod(world, pod.meta) !== undefined)
+    if (ipOfPod(world, pod.meta) !== undefined || (!hasFeature(world, 'mainInterface') && isRunning(pod)))
       return `Pod ${name} has no interface ${networkInterface}. Create an IP for another interface, or choose another target.`;
   }
   return `The address is reserved for ${kind} ${name}, which does not run.`;

@@ -4,11 +4,13 @@ import type { Verdict } from '../../api/index.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
-import type { World } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { ipFinding } from '../../topology/addressing/ip-findings.ts';
 import { ipReferences, subnetRefusal } from '../../topology/addressing/ip-references.ts';
-import { type AttachedPods, podsOfAttachment } from '../../topology/attachments/attachments.ts';
+import { type AttachedPods, isOnRequest, podsOfAttachment } from '../../topology/attachments/attachments.ts';
 import { listedServiceFinding } from '../../topology/attachments/endpoint-slices.ts';
 import { isBeingReplaced, misplacedVerdict } from '../../topology/misplaced-pods/eviction.ts';
 import { isLateAttachment } from '../../topology/misplaced-pods/misplaced-pods.ts';
@@ -24,18 +26,39 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   const references = spec.subnet === undefined ? undefined : subnetRefusal(world, spec.subnet, meta.namespace);
   return {
     verdicts: {
-      Accepted: verdict('Accepted', undefined),
+      Accepted: verdict('Accepted', refusalOf(world, 'NetworkAttachment', attachment)),
       ResolvedRefs: verdict(
         'ResolvedRefs',
         references ?? unmanagedFinding(world, attachment) ?? listedServiceFinding(world, attachment),
       ),
       Programmed: { status: 'True', reason: 'Programmed', message: '' },
-      Ready: replacingPods(world, attachment, pods) ?? ready(world, attachment, pods),
+      Ready:
+        withoutDropIn(world, attachment) ?? replacingPods(world, attachment, pods) ?? ready(world, attachment, pods),
     },
     recordsEdits: true,
     status: {
       pods: { attached: pods.ips.length, pending: pods.pending.length, shadowed: pods.shadowed.length },
     },
+  };
+}
+
+/** The nodes whose container runtime does not call our plugin, sorted. */
+const nodesWithoutDropIn: Derivation<Inputs, readonly string[]> = {
+  name: 'nodesWithoutDropIn',
+  compute: (world) =>
+    world
+      .all('NodeNetwork')
+      .filter((node) => world.get('NodeNetwork', node)?.dropIn === 'Unsupported' && world.get('Node', node)),
+};
+
+/** `Ready` while pods on some nodes would start without the interface. */
+function withoutDropIn(world: World<Inputs>, attachment: Inputs['NetworkAttachment']): Verdict | undefined {
+  const nodes = hasFeature(world, 'dropIn') && !isOnRequest(attachment) ? world.derive(nodesWithoutDropIn, '') : [];
+  if (nodes.length === 0) return undefined;
+  return {
+    status: 'False',
+    reason: 'DropInUnsupported',
+    message: `Pods on ${nodes.length === 1 ? 'node' : 'nodes'} ${some(nodes)} start without ${attachment.spec.interface}, because the container runtime there does not call Subnetes. Write provision: OnRequest and request the interface through Multus, or ask the network admin to check NodeNetwork ${nodes[0]}.`,
   };
 }
 

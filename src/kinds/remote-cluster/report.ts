@@ -1,6 +1,8 @@
 /** What `kubectl get vclus` shows, and what the other cluster reads. */
+
 import type { Inputs } from '../../model/facts.ts';
-import { type Finding, noNetworkConfig, trueFor, verdict } from '../../model/verdict.ts';
+import { missingConfig } from '../../model/role.ts';
+import { type Finding, trueFor, verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { borderFinding, borderNodes } from '../../topology/clusters/border-nodes.ts';
@@ -22,7 +24,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   };
   // The rows stay while the NetworkConfig is missing, so the offer does too.
   if (!configOf(world))
-    return { verdicts: { ...fine, ResolvedRefs: verdict('ResolvedRefs', noNetworkConfig) }, status: {} };
+    return { verdicts: { ...fine, ResolvedRefs: verdict('ResolvedRefs', missingConfig(world)) }, status: {} };
   const other = world.derive(remote, name);
   if (!other) {
     const verdicts = { ...fine, Accepted: verdict('Accepted', remoteFinding(world, name)) };

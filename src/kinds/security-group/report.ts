@@ -1,7 +1,9 @@
 /** What `kubectl get vsg` shows. */
+
 import type { SecurityGroupSpec, Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import { type Finding, verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { membersOfGroup } from '../../topology/policies/group-members.ts';
@@ -19,7 +21,7 @@ export function report(world: World<Inputs>, key: string): Report | undefined {
   const members = world.derive(membersOfGroup, key);
   return {
     verdicts: {
-      Accepted: verdict('Accepted', undefined),
+      Accepted: verdict('Accepted', refusalOf(world, 'SecurityGroup', group)),
       ResolvedRefs: verdict('ResolvedRefs', missingPeer(world, namespace, group.spec)),
       Programmed: rows,
       Ready: ready(world, key, `PodSet/${podSetKey(groupNamed(namespace, name))}`, members),

@@ -3,7 +3,9 @@
 import type { Verdict } from '../../api/conditions.ts';
 import type { VpcClassSpec } from '../../api/generated/types.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type Finding, noNetworkConfig, type ObjectId, trueFor, verdict } from '../../model/verdict.ts';
+import { missingConfig } from '../../model/role.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
+import { type Finding, type ObjectId, trueFor, verdict } from '../../model/verdict.ts';
 import { grantsOfClass } from '../../model/vpc-claims.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
@@ -18,7 +20,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   if (!own) return undefined;
   return {
     verdicts: {
-      Accepted: trueFor('Accepted'),
+      Accepted: verdict('Accepted', refusalOf(world, 'VpcClass', own)),
       ResolvedRefs: verdict('ResolvedRefs', references(world, own.spec)),
       Programmed: trueFor('Programmed'),
       Ready: ready(world, own),
@@ -33,7 +35,7 @@ function references(world: World<Inputs>, { sharedVpc, gateway, allowFrom = [] }
     refs: [id],
     message: `${what} not found. Create it, or reference another one.`,
   });
-  if (!configOf(world)) return noNetworkConfig;
+  if (!configOf(world)) return missingConfig(world);
   if (sharedVpc !== undefined && !world.get('Vpc', sharedVpc))
     return missing(`Vpc/${sharedVpc}`, `Vpc ${sharedVpc} (sharedVpc)`);
   if (gateway?.external.subnet !== undefined && world.get('Subnet', gateway.external.subnet)?.spec.type !== 'External')

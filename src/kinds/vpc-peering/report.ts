@@ -1,7 +1,9 @@
 /** What `kubectl get vpeer` shows. */
+
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type Finding, noNetworkConfig, verdict } from '../../model/verdict.ts';
+import { missingConfig } from '../../model/role.ts';
+import { type Finding, verdict } from '../../model/verdict.ts';
 import { formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
@@ -28,7 +30,7 @@ export function report(world: World<Inputs>, name: string): Report | undefined {
   return {
     verdicts: {
       Accepted: verdict('Accepted', world.derive(peeringFinding, name)),
-      ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? localReference(world, name) : noNetworkConfig),
+      ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? localReference(world, name) : missingConfig(world)),
       Programmed: found || rows.reason !== 'Programmed' ? rows : withheld,
       Ready: realised(world, `VpcPeering/${name}`, found ? ready(world, found) : withheld),
     },
@@ -62,7 +64,7 @@ function remoteReport(world: World<Inputs>, name: string, rows: Verdict): Report
   const unknown = unknownRange(world, 'cidrs', spec.cidrs, spec.vpc, undefined)?.message;
   const verdicts = {
     Accepted: verdict('Accepted', world.derive(peeringFinding, name)),
-    ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? reference : noNetworkConfig),
+    ResolvedRefs: verdict('ResolvedRefs', configOf(world) ? reference : missingConfig(world)),
     Programmed: found || rows.reason !== 'Programmed' ? rows : withheld,
     Ready: realised(world, `VpcPeering/${name}`, found ? linkReady(world, found, unknown) : withheld),
   };

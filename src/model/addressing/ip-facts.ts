@@ -24,6 +24,8 @@ export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   readonly unresolved?: true;
   /** Whether its port was up once, by its Ready condition. */
   readonly wasUp: boolean;
+  /** Its Ready condition says that its pod does not have the interface. */
+  readonly isReserveOnly?: true;
   /** For whom the controller retains it when the pod is deleted. */
   readonly keptFor?: Keeper;
   /** The controller retained it, and its owner is not known any more. */
@@ -55,6 +57,7 @@ export function ipFacts(ip: IP): IPFacts {
   const uid = made ? spec.target?.uid : status?.uid;
   const node = made ? spec.node : status?.node;
   const attachment = made ? spec.attachment : status?.attachment;
+  const readyReason = findCondition(status?.conditions, 'Ready')?.reason;
   const { meta, accepted, acceptedGeneration, programmed } = resourceFacts(ip, spec);
   // Named one by one: V8 gives every object that is spread first and added to afterwards a hidden class of its own.
   return {
@@ -65,11 +68,12 @@ export function ipFacts(ip: IP): IPFacts {
     made,
     held: heldBy(status),
     bound: uid && node ? { uid, node } : undefined,
-    wasUp: hasTrait(findCondition(status?.conditions, 'Ready')?.reason, 'portWasUp'),
+    wasUp: hasTrait(readyReason, 'portWasUp'),
     // Only of an IP that was edited since, which few are.
     ...(acceptedGeneration === undefined || acceptedGeneration === meta.generation ? {} : { acceptedGeneration }),
     ...(attachment ? { attachment } : {}),
     ...(findCondition(status?.conditions, 'ResolvedRefs')?.status === 'False' ? { unresolved: true as const } : {}),
+    ...(readyReason === 'NotRequested' ? { isReserveOnly: true as const } : {}),
     ...(keptFor ? { keptFor } : {}),
     ...backupFacts(metadata),
     ...(retainedButOwned ? { retainedButOwned } : {}),

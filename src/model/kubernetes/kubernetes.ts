@@ -3,7 +3,7 @@
  * Field names and meanings are those of the Kubernetes API reference (core/v1, discovery.k8s.io/v1).
  */
 
-import { agentAwayReason, balancedLabel } from '../../api/group.ts';
+import { agentAwayReason, balancedLabel, ownProxyName, proxyNameLabel } from '../../api/group.ts';
 import { canonicalAddress, canonicalCidr, parseLooseAddress } from '../../net/loose.ts';
 import type { BackupFacts } from '../backup-note.ts';
 import { backupFacts } from '../backup-note.ts';
@@ -79,6 +79,9 @@ export interface PodFacts {
   /** The reported address of a pod without IPv4. */
   readonly ipv6?: string;
 }
+
+/** Whether the kubelet has reported an address of a pod, which it does after all network plugins have run. */
+export const isRunning = ({ ipv4, ipv6 }: Pick<PodFacts, 'ipv4' | 'ipv6'>): boolean => (ipv4 ?? ipv6) !== undefined;
 
 /** A namespace. */
 export interface NamespaceFacts {
@@ -345,10 +348,10 @@ function externalPortsIn(status: ServiceObject['status']): Pick<ServiceFacts, 'e
 }
 
 /** Labels of Services and EndpointSlices that kube-proxy leaves alone (cmd/kube-proxy/app/server.go: the selector of its informers). */
-const notForUs = ['service.kubernetes.io/service-proxy-name', 'service.kubernetes.io/headless'];
+const notForUs = [proxyNameLabel, 'service.kubernetes.io/headless'];
 
 const isForOthers = ({ labels }: { readonly labels?: Readonly<Record<string, string>> | undefined }): boolean =>
-  notForUs.some((label) => labels?.[label] !== undefined);
+  notForUs.some((label) => labels?.[label] !== undefined && labels[label] !== ownProxyName);
 
 /** Facts of a Service. */
 export function serviceFacts({ metadata, spec = {}, status }: ServiceObject): ServiceFacts {

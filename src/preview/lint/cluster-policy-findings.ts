@@ -4,6 +4,7 @@ import type { ManifestObject } from '../../manifests/documents.ts';
 import { domainName as allowed } from '../../manifests/server/cluster-policy.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { podSetKey } from '../../model/policies/pod-sets.ts';
+import { hasFeature } from '../../model/role.ts';
 import { formatCidr } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -92,7 +93,7 @@ export function policyFindings(world: World<Inputs>, policy: ManifestObject): re
   for (const rule of shadowedRules(world, policy.metadata.name))
     findings.push({ severity: 'warning', code: 'Shadowed', ...rule });
   const [first] = written(policy);
-  const vpc = first && vpcWithoutDns(world, policy.metadata.name);
+  const vpc = first && hasFeature(world, 'domainNames') ? vpcWithoutDns(world, policy.metadata.name) : undefined;
   if (vpc !== undefined) {
     const message = withoutDns([vpc], dnsService(world));
     findings.push({ severity: 'warning', code: 'NamesUnknown', field: first!.field, message });

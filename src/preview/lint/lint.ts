@@ -6,6 +6,7 @@ import { paced, type Tick } from '../../manifests/tick.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import { tooLargeMessage } from '../../model/policies/policy-size.ts';
+import type { Role } from '../../model/role.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
 import { type Simulation, simulate } from '../simulation.ts';
@@ -16,14 +17,18 @@ import { defaultSubnetLabelFindings } from './default-subnet-label.ts';
 import { fieldFindings, type LintFinding } from './field-findings.ts';
 import { nearMisses } from './near-misses.ts';
 import { policySlips } from './policy-slips.ts';
+import { roleFindings } from './role-findings.ts';
 import { serviceRangeFindings } from './service-range-findings.ts';
 import { servingFindings } from './serving.ts';
 
 export { fieldFindings, type LintFinding };
 
-/** Checks the objects of some files together. */
-export const lint = (files: readonly ManifestFile[], tick?: Tick): readonly LintFinding[] =>
-  examine(files, tick).findings;
+/**
+ * Checks the objects of some files together.
+ * @param role the installation's role, if the files have no NetworkConfig
+ */
+export const lint = (files: readonly ManifestFile[], tick?: Tick, role?: Role): readonly LintFinding[] =>
+  examine(files, tick, role).findings;
 
 /** The findings of {@link lint}, and the simulation of the objects that the API server would accept. */
 export interface Examination {
@@ -32,7 +37,7 @@ export interface Examination {
 }
 
 /** Does the work of {@link lint}, for callers that add checks of their own. */
-export function examine(files: readonly ManifestFile[], tick?: Tick): Examination {
+export function examine(files: readonly ManifestFile[], tick?: Tick, role?: Role): Examination {
   const documents = files.flatMap((file) => file.documents);
   const step = paced(tick);
   const checked = documents.map((document) => {
@@ -42,7 +47,7 @@ export function examine(files: readonly ManifestFile[], tick?: Tick): Examinatio
   });
   const sound = checked.flatMap(({ document, isSound }) => (isSound ? [document] : []));
   const unsound = new Set(checked.flatMap(({ document, isSound }) => (isSound ? [] : [document.object.metadata.name])));
-  const together = conflicts(sound, unsound, tick);
+  const together = conflicts(sound, unsound, tick, role);
   const findings = [
     ...files.flatMap(textFindings),
     ...checked.flatMap(({ findings }) => findings),
@@ -85,9 +90,14 @@ function duplicates(documents: readonly ManifestDocument[]): readonly LintFindin
  * What the controller would report when all these objects are applied together.
  * @param unsound names of the objects that the API server would refuse: that others miss them is no mistake of its own
  */
-function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<string>, tick?: Tick): Examination {
+function conflicts(
+  documents: readonly ManifestDocument[],
+  unsound: ReadonlySet<string>,
+  tick?: Tick,
+  role?: Role,
+): Examination {
   const present = documents.map(({ object }) => object);
-  const around = surroundings(present);
+  const around = surroundings(present, role);
   const simulation = simulate([...present, ...around], undefined, tick);
   const step = paced(tick);
   const eachDocument = <T>(check: (document: ManifestDocument) => readonly T[]): readonly T[] =>
@@ -99,6 +109,7 @@ function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<
   const causes = firstCauses(eachDocument((document) => conditionFindings(context, document)));
   const served = eachDocument(({ object, place }) =>
     [
+      ...roleFindings(simulation.world, object),
       ...servingFindings(simulation, object),
       ...serviceRangeFindings(simulation.world, object),
       ...defaultSubnetLabelFindings(simulation.world, object),
@@ -135,7 +146,10 @@ function conflicts(documents: readonly ManifestDocument[], unsound: ReadonlySet<
   const lost = new Set<string | undefined>(
     misses.flatMap(({ field, object }) => (field === 'metadata.namespace' ? [object] : [])),
   );
-  const findings = [...[...causes, ...served, ...policies].filter(({ object }) => !lost.has(object)), ...misses];
+  // A condition repeats the first refusal of its object, without the field.
+  const atFields = new Set(served.filter(({ code }) => code === 'NotPrimary').map(({ object }) => object));
+  const otherCauses = causes.filter(({ object = '', code }) => code !== 'NotPrimary' || !atFields.has(object));
+  const findings = [...[...otherCauses, ...served, ...policies].filter(({ object }) => !lost.has(object)), ...misses];
   return { findings, simulation };
 }
 

@@ -4,6 +4,7 @@ import type { VpcClaimSubnet } from '../../api/generated/types.ts';
 import { classLabel } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hasRequirements, selects } from '../../model/kubernetes/selector.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { claimsOfNamespace, grantsOfNamespace, partName, partsOfKind, subnetEntries } from '../../model/vpc-claims.ts';
 import { equal } from '../../store/equal.ts';
@@ -25,6 +26,7 @@ export const missingClass = (name: string): Finding => ({
 export const isFenced: Derivation<Inputs, boolean, [namespace: string]> = {
   name: 'isFenced',
   compute(world, namespace) {
+    if (!hasFeature(world, 'claimedMainInterface')) return false;
     const name = classNameOf(world, namespace);
     if (name !== undefined && world.get('VpcClass', name)?.spec.interfaces !== 'Additional') return true;
     return world

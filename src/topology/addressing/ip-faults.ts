@@ -7,6 +7,7 @@ import { hasNoRanges, isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import { lostInBackup, requestOfIP } from '../../model/backup-note.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac, targetOf } from '../../model/indexes.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains } from '../../net/cidr.ts';
@@ -26,6 +27,7 @@ export function ownFault(world: World<Inputs>, key: string): Finding | undefined
   if (!ip || !network) return undefined;
   const recreated = (finding: Finding | undefined) => byRecreation(ip, finding, 'addresses');
   return (
+    (ip.made ? undefined : refusalOf(world, 'IP', ip)) ??
     unmanagedFault(ip, network) ??
     recreated(foreignFinding(world, ip)) ??
     recreated((ip.spec.addresses ?? []).map((text) => addressFinding(text, network, ip)).find(Boolean)) ??

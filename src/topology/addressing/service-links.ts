@@ -3,8 +3,10 @@
  * address on every node, so a pod's answer would end on the pod's own node. Here each node has its own port and address.
  * For the same reason, a node uses this link to probe a virtual machine that is migrating to it.
  */
+
 import { createHash } from 'node:crypto';
 import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
 import { type Address, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
@@ -25,7 +27,9 @@ const listsServices = (world: World<Inputs>, vpc: string): boolean =>
 export const hasServiceLink: Derivation<Inputs, boolean> = {
   name: 'hasServiceLink',
   compute: (world, vpc) =>
-    !world.derive(hasNodePorts, vpc) && (listsServices(world, vpc) || world.derive(remoteProbers, vpc).length > 0),
+    hasFeature(world, 'servicesForNodes') &&
+    !world.derive(hasNodePorts, vpc) &&
+    (listsServices(world, vpc) || world.derive(remoteProbers, vpc).length > 0),
 };
 
 /** Whether a private Vpc lists Services for pods of the default Vpc. */

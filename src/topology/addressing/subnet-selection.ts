@@ -10,6 +10,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { namespacesByTerm, subnetsByTerm } from '../../model/indexes.ts';
 import { hasRequirements, labelTerms, selectorTerms, selects } from '../../model/kubernetes/selector.ts';
 import { byAge } from '../../model/precedence.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -33,7 +34,7 @@ const meantForNamespace: Derivation<Inputs, readonly string[]> = {
   name: 'meantForNamespace',
   compute(world, namespace) {
     const labels = world.get('Namespace', namespace)?.labels;
-    if (!labels) return [];
+    if (!labels || !hasFeature(world, 'subnetSelection')) return [];
     return labelTerms(labels)
       .flatMap((term) => world.list(subnetsByTerm, term))
       .map((name) => world.get('Subnet', name)!)

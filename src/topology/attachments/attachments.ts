@@ -2,18 +2,23 @@
  * NetworkAttachments: the additional interfaces of a pod, and the device of eth0. They are chosen once, before the pod is connected. A running pod keeps the interfaces
  * that it has, whatever becomes of the NetworkAttachments.
  */
+
 import type { IPAttachment } from '../../api/index.ts';
 import { ipOfPod, mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import {
+  additionalIpsByPod,
   attachmentsOfNamespace,
   claimedAddresses,
   ipsByTarget,
   podsOfNamespace,
   targetKey,
 } from '../../model/indexes.ts';
+import { isRunning } from '../../model/kubernetes/kubernetes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
-import { precedes } from '../../model/precedence.ts';
+import { compare, precedes } from '../../model/precedence.ts';
+import { hasFeature } from '../../model/role.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { podKeyOf, portOf } from '../addressing/ip.ts';
 import { ipFinding } from '../addressing/ip-findings.ts';
@@ -43,7 +48,7 @@ const attachmentOrder: Derivation<Inputs, readonly string[]> = {
     world
       .list(attachmentsOfNamespace, namespace)
       .map((key) => world.get('NetworkAttachment', key)!)
-      .filter(({ meta }) => !meta.deleting)
+      .filter((attachment) => !attachment.meta.deleting && !refusalOf(world, 'NetworkAttachment', attachment))
       .sort((a, b) => a.spec.priority - b.spec.priority || precedes(a, b))
       .map(({ meta }) => meta.name),
 };
@@ -103,6 +108,11 @@ export function interfacesOfPod(world: World<Inputs>, pod: Inputs['Pod']): reado
 export function missedAttachments(world: World<Inputs>, pod: Inputs['Pod']): readonly Inputs['NetworkAttachment'][] {
   const lacks = ({ meta, spec }: Inputs['NetworkAttachment']): boolean =>
     world.get('IP', ipOfPod(world, pod.meta, spec.interface) ?? '')?.attachment?.name !== meta.name;
+  if (!hasFeature(world, 'mainInterface'))
+    return allAttachmentsFor(world, pod).filter((each) => {
+      const ip = world.get('IP', ipOfPod(world, pod.meta, each.spec.interface) ?? '');
+      return !isOnRequest(each) && isRunning(pod) && (!ip || lacks(each) || isUnrequested(world, ip));
+    });
   return allAttachmentsFor(world, pod).filter(
     (each) => !isOnRequest(each) && interfacesOfPod(world, pod) !== undefined && lacks(each),
   );
@@ -110,16 +120,31 @@ export function missedAttachments(world: World<Inputs>, pod: Inputs['Pod']): rea
 
 /** The IPs of a pod's additional interfaces: of those that it has, or will have once it is connected. */
 export function additionalIpsOfPod(world: World<Inputs>, pod: Inputs['Pod']): readonly string[] {
+  if (!hasFeature(world, 'mainInterface')) {
+    const interfaceOf = (key: string): string => world.get('IP', key)!.spec.interface;
+    return world.list(additionalIpsByPod, pod.meta.uid).toSorted((a, b) => compare(interfaceOf(a), interfaceOf(b)));
+  }
   const connected = interfacesOfPod(world, pod);
   const given = attachmentsFor(world, pod).filter((each) => !connected || isOnRequest(each));
   const interfaces = new Set([...(connected ?? []), ...given.map(({ spec }) => spec.interface)]);
   return [...interfaces].flatMap((each) => ipOfPod(world, pod.meta, each) ?? []);
 }
 
+/** The IPs of all interfaces that Subnetes gives a pod, that of eth0 first. */
+export function ipsOfPod(world: World<Inputs>, pod: Inputs['Pod']): readonly string[] {
+  const main = ipOfPod(world, pod.meta);
+  return [...(main === undefined ? [] : [main]), ...additionalIpsOfPod(world, pod)];
+}
+
 /** Whether the IP of an additional interface waits for a request: its pod was connected without it, and has it not yet. */
 export function isUnrequested(world: World<Inputs>, ip: IPFacts): boolean {
   if (ip.spec.interface === mainInterface || world.get('Port', portOf(ip))?.up) return false;
   const pod = world.get('Pod', podKeyOf(ip));
+  if (pod && !hasFeature(world, 'mainInterface')) {
+    // No IP of eth0 lists the interfaces. A pod that runs although this port was never up has started without the interface.
+    const attachment = world.get('NetworkAttachment', `${ip.meta.namespace}/${ip.attachment?.name}`);
+    return (attachment !== undefined && isOnRequest(attachment)) || (isRunning(pod) && !ip.wasUp);
+  }
   const connected = pod && interfacesOfPod(world, pod);
   return connected !== undefined && !connected.includes(ip.spec.interface);
 }
@@ -176,6 +201,13 @@ export function isGivenUp(world: World<Inputs>, { meta, spec, bound }: IPFacts):
   );
 }
 
+/**
+ * Whether an IP was only held in reserve, for a NetworkAttachment that no longer wants it. Beside another plugin, running pods have such IPs,
+ * which would otherwise block the deletion of their Subnet until the pods end.
+ */
+export const isUnusedReserve = (world: World<Inputs>, ip: IPFacts): boolean =>
+  !ip.wasUp && !hasFeature(world, 'mainInterface') && !world.get('Port', portOf(ip))?.up && isGivenUp(world, ip);
+
 /** The pods that a NetworkAttachment selects. */
 export interface AttachedPods {
   /** IPs of pods that have the interface. */
@@ -208,7 +240,9 @@ export const podsOfAttachment: Derivation<Inputs, AttachedPods> = {
       // A pod keeps the interface, also when its labels change.
       if (ip !== undefined && world.get('IP', ip)?.attachment?.name === name) {
         const waits = isUnrequested(world, world.get('IP', ip)!);
-        (isRefused(world, ip) ? refused : waits ? unrequested : ips).push(ip);
+        const isPending = waits && !isOnRequest(attachment!) && !hasFeature(world, 'mainInterface');
+        if (isPending) pending.push(pod.meta.name);
+        else (isRefused(world, ip) ? refused : waits ? unrequested : ips).push(ip);
         continue;
       }
       const { shadowed: lost } = world.derive(attachmentsOfPod, each);

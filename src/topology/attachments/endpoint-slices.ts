@@ -3,6 +3,7 @@
  * EndpointSlices. Everything that reads slices then agrees: load balancers, agents, cluster DNS and ingress controllers.
  * A Service with a selector gets such a slice only while one of its virtual machines migrates.
  */
+
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { attachmentsOfService, claimedAddresses } from '../../model/indexes.ts';
 import {
@@ -14,6 +15,8 @@ import {
 } from '../../model/kubernetes/kubernetes.ts';
 import type { EndpointSliceObject } from '../../model/kubernetes/kubernetes-objects.ts';
 import { nameHash } from '../../model/name-hash.ts';
+import { roleOf, roleRefusal } from '../../model/role.ts';
+import { hasOwnProxyLabel, servesService } from '../../model/served-services.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import { equal } from '../../store/equal.ts';
@@ -43,7 +46,12 @@ export function isWritten(world: World<Inputs>, slice: OwnSlice): boolean {
 }
 
 /** Why a Service can't lead to an additional interface. */
-function obstacleOf(service: ServiceFacts | undefined, namespace: string, name: string): Finding | undefined {
+function obstacleOf(
+  world: World<Inputs>,
+  service: ServiceFacts | undefined,
+  namespace: string,
+  name: string,
+): Finding | undefined {
   if (!service)
     return {
       reason: 'RefNotFound',
@@ -56,7 +64,12 @@ function obstacleOf(service: ServiceFacts | undefined, namespace: string, name: 
       value: name,
       message: `Service ${name} (spec.services) has type ExternalName, so it leads to another host. Change its type, or remove the entry.`,
     };
-  if (!service.hasSelector) return undefined;
+  if (!service.hasSelector) {
+    // kube-proxy would forward the Service to the tenant's addresses, in the network of the node.
+    const subject = `The unlabelled Service ${name} in spec.services`;
+    const refusal = hasOwnProxyLabel(service) ? undefined : roleRefusal(roleOf(world), 'serviceProxy', subject);
+    return refusal && { ...refusal, value: name };
+  }
   return {
     reason: 'ServiceHasEndpoints',
     value: name,
@@ -70,7 +83,7 @@ export const listedServiceFinding = (
   { meta, spec }: Inputs['NetworkAttachment'],
 ): Finding | undefined =>
   (spec.services ?? [])
-    .map((name) => obstacleOf(world.get('Service', `${meta.namespace}/${name}`), meta.namespace, name))
+    .map((name) => obstacleOf(world, world.get('Service', `${meta.namespace}/${name}`), meta.namespace, name))
     .find((each) => each);
 
 /** The EndpointSlices that the controller writes for a Service. If several NetworkAttachments list it, it leads to the interfaces of all. */
@@ -79,9 +92,9 @@ export const slicesToWrite: Derivation<Inputs, readonly OwnSlice[]> = {
   compute(world, key) {
     const attachments = world.list(attachmentsOfService, key);
     const service = world.get('Service', key);
-    if (!service || service.meta.deleting) return [];
+    if (!service || service.meta.deleting || !servesService(world, service)) return [];
     if (service.hasSelector) return migratingEndpoints(world, key).map((slice) => readyCopyOf(service, slice));
-    if (attachments.length === 0 || obstacleOf(service, service.meta.namespace, service.meta.name)) return [];
+    if (attachments.length === 0 || obstacleOf(world, service, service.meta.namespace, service.meta.name)) return [];
     const interfaces = attachments
       .flatMap((each) => world.derive(podsOfAttachment, each).ips)
       .map((each) => world.get('IP', each)!)

@@ -2,6 +2,7 @@
 
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfSubnet, ipsByGateway, ipsOfSubnet } from '../../model/indexes.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { type Cidr, formatCidr, networkOfOne, overlaps, parseCidr } from '../../net/cidr.ts';
@@ -49,7 +50,7 @@ export const offersOfService: Derivation<Inputs, readonly Offer[]> = {
   name: 'bgpOffersOfService',
   compute(world, key) {
     const service = world.get('Service', key);
-    if (service?.type !== 'LoadBalancer' || !isForwarded(service)) return [];
+    if (service?.type !== 'LoadBalancer' || !isForwarded(service) || !hasFeature(world, 'serviceProxy')) return [];
     return service.ingressIPs.flatMap((text) => {
       const address = parseAddress(text);
       if (!address) return [];

@@ -8,6 +8,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
 import { incumbency } from '../../model/precedence.ts';
+import { hasFeature, otherPluginCidrs } from '../../model/role.ts';
 import { routedSubnets } from '../../model/routed.ts';
 import { parseRange } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -88,6 +89,19 @@ function installationClaims(world: World<Inputs>, use: 'Services' | 'node', way:
     const cidrs = addresses.map((address) => `${address}/${address.includes(':') ? 128 : 32}`);
     return claimsOf(use, cidrs, way(`Node ${name}`));
   });
+}
+
+/** The ranges that every pod reaches through the eth0 of another network plugin. No Vpc may have them. */
+export function otherPluginClaims(world: World<Inputs>): readonly HeldClaim[] {
+  if (hasFeature(world, 'mainInterface')) return [];
+  return [
+    ...claimsOf(
+      'overlay',
+      otherPluginCidrs(world),
+      "the other network plugin's pods (NetworkConfig default, spec.podCidrs)",
+    ),
+    ...installationClaims(world, 'Services', (holder) => holder),
+  ];
 }
 
 /** What an attached Vpc reaches through its nodes. */

@@ -2,6 +2,9 @@
 
 import type { StandardCondition } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { roleOf, roleRefusal } from '../../model/role.ts';
+import { servesService } from '../../model/served-services.ts';
+import type { Finding } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { mostEntries, mostServices } from '../clusters/heard-services.ts';
 import { clusterName } from '../peerings/remote.ts';
@@ -15,9 +18,21 @@ const no = (reason: string, message: string): Verdict => ({ status: 'False', rea
 
 const noConflicts = no('NoConflicts', 'No other cluster exports this Service differently.');
 
+/** Why the installation's role exports no Service. */
+export const exportRefusal = (world: World<Inputs>): Finding | undefined =>
+  roleRefusal(roleOf(world), 'serviceExports', 'Exporting a Service through Subnetes');
+
 /** The conditions; `undefined` while the cluster has no name. */
 export function exportConditions(world: World<Inputs>, key: string): readonly StandardCondition[] | undefined {
   const meta = world.get('ServiceExport', key)?.meta;
+  const refusal = meta && exportRefusal(world);
+  if (meta && refusal) {
+    // The exports of all other Services belong to whatever the other plugin uses to connect clusters.
+    const service = world.get('Service', key);
+    if (!service || !servesService(world, service)) return undefined;
+    const refused = no(refusal.reason, refusal.message);
+    return ['Valid', 'Ready'].map((type) => ({ type, ...refused, observedGeneration: meta.generation }));
+  }
   if (!meta || meta.deleting || world.derive(clusterName, '') === undefined) return undefined;
   const isValid = world.derive(ownExport, key) !== undefined;
   const valid = isValid

@@ -3,6 +3,7 @@
 import type { ServiceName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { carriersOf, gatewayListFinding, notReady, waysOf } from './carriers.ts';
@@ -39,7 +40,7 @@ export const egressWay: Derivation<Inputs, EgressWay | undefined> = {
   name: 'egressWay',
   compute(world, name) {
     const egress = world.get('Egress', name);
-    if (!egress) return undefined;
+    if (!egress || !hasFeature(world, 'egress')) return undefined;
     const { spec, vpc: before } = egress;
     const vpc = spec.gateways.flatMap((each) => world.get('Gateway', each)?.spec.vpc ?? [])[0];
     const reference = gatewayListFinding(world, {

@@ -6,6 +6,7 @@
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
+import { otherPluginCidrs } from '../../model/role.ts';
 import { type Cidr, everything, gaps, isInRanges, parseCidrs, type Range, without } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -74,6 +75,7 @@ const alwaysClosed: Derivation<Inputs, readonly ClosedRanges[]> = {
       { what: 'an address of a node', ranges: parseCidrs(nodes.map(asNetwork)) },
       { what: 'an address of the API server or of the OVN databases', ranges: parseCidrs(servers.map(asNetwork)) },
       { what: 'in the Service range', ranges: parseCidrs(configOf(world)?.spec.serviceCidrs) },
+      { what: 'in the pod range of the other network plugin', ranges: parseCidrs(otherPluginCidrs(world)) },
       { what: 'in another Vpc', ranges: attached },
     ];
   },

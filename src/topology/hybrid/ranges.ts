@@ -2,9 +2,11 @@
  * The ranges of nodes in the shared Subnet. The other side knows one range for each node, so a pod's address comes from the `podCIDR` of its node.
  * This follows the spec and not the status: a range is kept free before its node is connected.
  */
+
 import type { HybridOverlay } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { isForeign, ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { type Cidr, formatCidr, gaps, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';
@@ -12,7 +14,7 @@ import { configOf } from '../addressing/join-network.ts';
 /** What the admin has written. */
 export const hybridSpec: Derivation<Inputs, HybridOverlay | undefined> = {
   name: 'hybridSpec',
-  compute: (world) => configOf(world)?.spec.hybridOverlay,
+  compute: (world) => (hasFeature(world, 'hybridOverlay') ? configOf(world)?.spec.hybridOverlay : undefined),
 };
 
 /** The IPv4 range of the shared Subnet. */

@@ -4,6 +4,7 @@ import type { Verdict } from '../../api/conditions.ts';
 import { systemNamespace } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';
 
@@ -23,6 +24,7 @@ const MAX_NAMES_LENGTH = 640;
 
 /** Why the controller does not evict a misplaced pod, as the end of a sentence that has "because"; `undefined` if it does evict the pod. */
 export function whySpared(world: World<Inputs>, { meta, virtualMachine, workload }: Pod): string | undefined {
+  if (!hasFeature(world, 'eviction')) return 'another network plugin is the primary one';
   if (virtualMachine) return 'it runs a virtual machine';
   if (!workload) return 'no controller would replace it';
   if (!replacingKinds.has(workload.kind)) return `it belongs to ${workload.kind} ${workload.name}`;

@@ -4,6 +4,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { everyDomainName } from '../../model/policies/cluster-network-policies.ts';
 import { mostAddressesOfName } from '../../model/policies/domain-names.ts';
 import { compare } from '../../model/precedence.ts';
+import { hasFeature } from '../../model/role.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, networkOfOne, outermost, parseCidr, type Range } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
@@ -14,7 +15,11 @@ import { configOf, joinNetworkOf } from '../addressing/join-network.ts';
 export const domainNames: Derivation<Inputs, readonly string[]> = {
   name: 'domainNames',
   compute: (world) =>
-    everyDomainName(world.all('ClusterNetworkPolicy').flatMap((key) => world.get('ClusterNetworkPolicy', key) ?? [])),
+    hasFeature(world, 'domainNames')
+      ? everyDomainName(
+          world.all('ClusterNetworkPolicy').flatMap((key) => world.get('ClusterNetworkPolicy', key) ?? []),
+        )
+      : [],
 };
 
 /** The addresses that a domain name stands for, in canonical text. Sorted. */

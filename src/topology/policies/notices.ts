@@ -4,14 +4,19 @@ import { apiVersion } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { bandwidthKeys, rateOf } from '../../model/kubernetes/bandwidth.ts';
 import { podSetKey, subjectOf } from '../../model/policies/pod-sets.ts';
+import { hasFeature } from '../../model/role.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
+import { servesService } from '../../model/served-services.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
+import { vpcsOfNamespace } from '../addressing/shares.ts';
 import { governingPolicies } from '../qos/qos.ts';
 import { canRemember } from '../services/affinity.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
 import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
+import { serviceRefusal } from '../services/role-refusal.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
 import { foreignMembers } from './foreign-members.ts';
@@ -47,6 +52,9 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
   const service = world.get('Service', key);
   const notices: Notice[] = [];
   if (!service) return notices;
+  const refusal = serviceRefusal(world, service);
+  if (refusal) return [refusal.finding];
+  if (!servesService(world, service)) return notices;
   const vpcs = isExposed(world, service) ? world.derive(vpcsOfService, key) : [];
   const hasProtectedPod = (): boolean =>
     world.derive(endpointsOfService, key).some(({ pod }) => pod && isProtected(world, `${pod.namespace}/${pod.name}`));
@@ -87,11 +95,18 @@ function whyHashed(world: World<Inputs>, key: string, service: Inputs['Service']
 
 /** The notices about a NetworkPolicy, by its key. */
 export function policyNotices(world: World<Inputs>, key: string): readonly Notice[] {
+  const policy = world.get('NetworkPolicy', key);
+  // In a namespace without our interfaces, only the other network plugin enforces the policy.
+  if (
+    policy &&
+    !hasFeature(world, 'mainInterface') &&
+    world.derive(vpcsOfNamespace, policy.meta.namespace).length === 0
+  )
+    return [];
   const range = serviceRange(world, 'NetworkPolicy', key);
   const notices: Notice[] = range ? [{ reason: 'ServiceAddress', message: serviceRangeMessage(range) }] : [];
   const wide = wideRangeWarning(world, 'NetworkPolicy', key);
   if (wide) notices.push(wide);
-  const policy = world.get('NetworkPolicy', key);
   if (policy && world.derive(foreignMembers, podSetKey(subjectOf(policy))).length > 0)
     notices.push({
       reason: 'NotEnforcedOnForeignNodes',
@@ -99,6 +114,13 @@ export function policyNotices(world: World<Inputs>, key: string): readonly Notic
         'This policy selects pods on foreign nodes, where Subnetes enforces nothing. Run those pods on nodes of Subnetes, or give the foreign nodes a policy plugin of their own.',
     });
   return notices;
+}
+
+/** The notices about a ClusterNetworkPolicy. Beside another plugin they replace its status, which that plugin may write. */
+export function clusterPolicyNotices(world: World<Inputs>, name: string): readonly Notice[] {
+  const policy = world.get('ClusterNetworkPolicy', name);
+  const refusal = policy && refusalOf(world, 'ClusterNetworkPolicy', policy);
+  return refusal ? [refusal] : [];
 }
 
 /** The notices about the host ports of a pod, by its key. */

@@ -4,6 +4,7 @@ import type { VpcClassSpec } from '../../api/generated/types.ts';
 import { wouldCut } from '../../model/addressing/host-networks.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsOfSubnet } from '../../model/indexes.ts';
+import { otherPluginCidrs } from '../../model/role.ts';
 import { grantsOfClass, grantsOfNamespace, partKinds, partName, partsOfKind } from '../../model/vpc-claims.ts';
 import { type Cidr, gaps, overlaps, parseCidrs, type Range } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
@@ -60,6 +61,7 @@ export const clusterRanges: Derivation<Inputs, readonly Range[]> = {
     ...(['Services', 'node', 'join', 'pool'] as const)
       .flatMap((use) => [...world.derive(heldOnNodes, use), ...decidedClaims(world)('nodes', use)])
       .map(({ range }) => range),
+    ...parseCidrs(otherPluginCidrs(world)),
     ...parseCidrs(Object.values(internalRanges).flatMap(({ ipv4, ipv6 }) => [ipv4, ipv6])),
   ],
 };

@@ -4,6 +4,7 @@ import type { VpcClaimSubnet, VpcClassLimits } from '../../api/generated/types.t
 import { classLabel } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import { type Finding, notInstalled } from '../../model/verdict.ts';
 import { isUndecided, type PartKind, partName, subnetEntries } from '../../model/vpc-claims.ts';
 import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
@@ -46,6 +47,12 @@ export function classFinding(world: World<Inputs>, { meta, granted }: Claim): Fi
     };
   const own = world.get('VpcClass', name);
   if (!own) return missingClass(name);
+  if (refusalOf(world, 'VpcClass', own))
+    return {
+      reason: 'RefNotAccepted',
+      refs: [`VpcClass/${name}`],
+      message: `VpcClass ${name} is not accepted (NotPrimary). Ask the network admin to correct it.`,
+    };
   return own.meta.deleting && !granted
     ? {
         reason: 'RefNotAccepted',
@@ -61,7 +68,7 @@ export const claimRequest: Derivation<Inputs, ClaimRequest | Finding | undefined
   compute(world, key) {
     const claim = world.get('VpcClaim', key);
     if (!claim || !isUndecided(claim)) return undefined;
-    const lack = configOf(world) ? classFinding(world, claim) : notInstalled;
+    const lack = configOf(world) ? (refusalOf(world, 'VpcClaim', claim) ?? classFinding(world, claim)) : notInstalled;
     if (lack) return lack;
     const { meta, spec } = claim;
     const vpcClass = world.get('VpcClass', classNameOf(world, meta.namespace)!)!;

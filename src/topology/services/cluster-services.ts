@@ -2,8 +2,10 @@
  * Services that pods of a Vpc may use although their endpoints are elsewhere: those of `Vpc.spec.clusterServices`, or else of the
  * NetworkConfig. The pods' packets leave the Vpc through its node link (`src/kinds/vpc/node-link.ts`), and the node forwards them.
  */
+
 import type { ServiceName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, parseCidr, without } from '../../net/cidr.ts';
@@ -101,7 +103,7 @@ const serviceForOthers: Derivation<Inputs, ServiceForOthers> = {
       return {
         ...none(
           'ServiceOutOfReach',
-          `The endpoints of Service ${key} (clusterServices) are in Vpc ${world.derive(vpcsOfService, key).join(', ')}, which has no nodeAttachment, so nodes can't forward connections to them. Add ${freeAttachment(world, '')} to that Vpc, or create a VpcPeering with it.`,
+          `The endpoints of Service ${key} (clusterServices) are in Vpc ${world.derive(vpcsOfService, key).join(', ')}, which has no nodeAttachment, so nodes can't forward connections to them. ${hasFeature(world, 'nodeAttachment') ? `Add ${freeAttachment(world, '')} to that Vpc, or create` : 'Create'} a VpcPeering with it.`,
         ),
         vpcs,
       };

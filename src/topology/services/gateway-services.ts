@@ -23,7 +23,7 @@ import { externalHolderOf } from '../addressing/pool-overlap.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { answeringGateway } from '../egress/floating-addresses.ts';
 import { type GatewayWay, gatewayWay } from '../egress/gateways.ts';
-import { familiesOf, holds, isOurs, permits } from './pool-selection.ts';
+import { familiesOf, holds, isOurs, mayUsePools, permits } from './pool-selection.ts';
 import { vpcsOfService } from './service-vpcs.ts';
 
 /** Why a Service has no address, in the words of an event. */
@@ -273,7 +273,7 @@ const servicesNaming: Derivation<Inputs, readonly string[], [address: string]> =
     world
       .list(balancedServices, '')
       .map((key) => ({ key, service: world.get('Service', key)! }))
-      .filter(({ service }) => service.loadBalancerIP === address && isOurs(service))
+      .filter(({ service }) => service.loadBalancerIP === address && isOurs(service) && mayUsePools(world, service))
       .sort((a, b) => byAge(a.service, b.service))
       .map(({ key }) => key),
 };

@@ -2,10 +2,12 @@
  * A Service that clusters export under one name (`namespace/name`): who exports it, and which type and ports result. Where exports disagree,
  * the oldest wins, as the standard of ServiceExport says.
  */
+
 import type { ClusterOfferPort, ClusterOfferService } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Derivation } from '../../store/store.ts';
 import { clusterName } from '../peerings/remote.ts';
 import { agreedPeerings } from './remote-peerings.ts';
@@ -36,7 +38,7 @@ const isExportable = (service: ServiceFacts): boolean => service.type !== 'Exter
 export const ownExport: Derivation<Inputs, Export | undefined> = {
   name: 'ownExport',
   compute(world, key) {
-    const meta = world.get('ServiceExport', key)?.meta;
+    const meta = hasFeature(world, 'serviceExports') ? world.get('ServiceExport', key)?.meta : undefined;
     const service = meta && !meta.deleting ? world.get('Service', key) : undefined;
     const cluster = world.derive(clusterName, '');
     if (!meta || !service || !isExportable(service) || cluster === undefined) return undefined;
@@ -64,7 +66,10 @@ export const heardServices: Derivation<Inputs, ReadonlyMap<string, ClusterOfferS
   name: 'heardServices',
   compute(world, cluster) {
     const isPeered = world.derive(agreedPeerings, cluster).length > 0;
-    const all = isPeered ? (world.get('RemoteCluster', cluster)?.heard?.services ?? []) : [];
+    const all =
+      isPeered && hasFeature(world, 'serviceExports')
+        ? (world.get('RemoteCluster', cluster)?.heard?.services ?? [])
+        : [];
     return new Map(all.filter(isWellFormed).map((each) => [`${each.namespace}/${each.name}`, each]));
   },
 };

@@ -4,6 +4,7 @@ import { defaultName } from '../../api/index.ts';
 import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { NodeReach } from '../../model/kubernetes/kubernetes.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { isWithin } from '../../net/cidr.ts';
 import { clientAliasRanges } from '../../net/internal-ranges.ts';
@@ -67,7 +68,7 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, field: S
 
 /** Why a Vpc can share no Service at all. */
 function sharingObstacle(world: World<Inputs>, vpc: string): Finding | undefined {
-  if (!world.get('Vpc', vpc)?.spec.sharedServices?.length) return undefined;
+  if (!world.get('Vpc', vpc)?.spec.sharedServices?.length || !hasFeature(world, 'servicesForNodes')) return undefined;
   const refusal = (message: string): Finding => ({ reason: 'ServiceOutOfReach', message });
   if (world.derive(hasNodePorts, vpc))
     return refusal(
@@ -116,6 +117,7 @@ export const listingVpcOf = (world: World<Inputs>, key: string, field: ServiceLi
 
 /** Whether nodes reach a Service whose endpoints are all in private Vpcs; `undefined` for every other Service. */
 export function nodeReachOf(world: World<Inputs>, key: string): NodeReach | undefined {
+  if (!hasFeature(world, 'servicesForNodes')) return undefined;
   const homes = world.derive(vpcsOfService, key);
   const [vpc] = homes;
   const places = world.derive(placesOfService, key);

@@ -2,11 +2,13 @@
  * Which Service answers at a port of an address outside of the ClusterIPs, if several name it. The Service that a load balancer gave the address to
  * wins, then the one that was served there before, then the older one. Two Services are rivals in a Vpc that both are in, and on the nodes.
  */
+
 import type { Inputs } from '../../model/facts.ts';
 import { servicesByOuterAddress } from '../../model/indexes.ts';
 import type { ExternalPorts, ServiceFacts, ServicePort } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { byAge } from '../../model/precedence.ts';
+import { servesService } from '../../model/served-services.ts';
 import { nameFor } from '../../model/verdict.ts';
 import { familyOf } from '../../net/address.ts';
 import { hostPort } from '../../net/text.ts';
@@ -74,7 +76,7 @@ export const isClearedForNodes = (world: World<Inputs>, service: ServiceFacts, a
 
 /** What the condition of a Service says about its `externalIPs`; `undefined` if it has none. Only the controller knows that. */
 export function externalPortsOf(world: World<Inputs>, service: ServiceFacts): ExternalPorts | undefined {
-  if (service.externalIPs.length === 0 || !isForwarded(service)) return undefined;
+  if (service.externalIPs.length === 0 || !isForwarded(service) || !servesService(world, service)) return undefined;
   const vpcs = world.derive(serviceInVpcs, keyOf(service.meta)).map(({ vpc }) => vpc);
   const places = service.nodeReach ? vpcs : [undefined, ...vpcs];
   const ports = servedExternalIPs(world, service)

@@ -1,7 +1,10 @@
 /** Which LoadBalancerIPPools serve a Service of type LoadBalancer, and which Services are ours. */
+
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { hasFeature } from '../../model/role.ts';
+import { hasOwnProxyLabel } from '../../model/served-services.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { isInRanges, parseRange, type Range } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
@@ -18,10 +21,15 @@ export const isOurs = ({ type, loadBalancerClass, pooled, ingress, meta }: Servi
   !meta.deleting &&
   (loadBalancerClass === poolClass || (loadBalancerClass === undefined && (pooled || ingress.length === 0)));
 
+/** Whether pools may serve a Service in the installation's role. Beside another plugin, the Service needs both our label and our class. */
+export const mayUsePools = (world: World<Inputs>, service: ServiceFacts): boolean =>
+  hasFeature(world, 'serviceProxy') || (hasOwnProxyLabel(service) && service.loadBalancerClass === poolClass);
+
 /** Whether a pool selects a Service. */
 export function permits(world: World<Inputs>, { spec }: Inputs['LoadBalancerIPPool'], service: ServiceFacts): boolean {
   const namespace = world.get('Namespace', service.meta.namespace)?.labels ?? {};
   return (
+    mayUsePools(world, service) &&
     (!spec.requireLoadBalancerClass || service.loadBalancerClass === poolClass) &&
     (spec.serviceSelector === undefined || selects(spec.serviceSelector, service.labels)) &&
     (spec.namespaceSelector === undefined || selects(spec.namespaceSelector, namespace))

@@ -1,10 +1,12 @@
 // A whole cluster in one process: the product's controllers and agents as they are, around models of what they talk to.
+
 import { readFileSync } from 'node:fs';
 import { Gauge, Registry } from 'prom-client';
 import { Agent } from '../../../operator/agent/agent.ts';
 import { Controller } from '../../../operator/controller/controller.ts';
 import type { KubeConnection } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
+import type { Role } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { ApiServer, type Snapshot } from './api-server.ts';
 import { findForeignRows, foreignRows, problems, twins } from './checks.ts';
@@ -60,6 +62,8 @@ export class Cluster {
   readonly violations: string[] = [];
   /** While false, the API server does not answer, not even to the kubelets. */
   apiRuns = true;
+  /** The `--role` of controllers that start from now on, and the role of the first NetworkConfig. */
+  controllerRole: Role | undefined;
   #isSettling = false;
   #foreignRows = '';
   readonly #hosts = new WeakMap<Process, Host>();
@@ -109,7 +113,12 @@ export class Cluster {
     for (const node of this.nodes) node.start();
     this.api.call('POST', sources.NetworkConfig.type, {
       metadata: { name: 'default' },
-      spec: { podCidrs: ['10.244.0.0/26'], serviceCidrs: ['10.96.0.0/16'], quarantineSeconds: 5 },
+      spec: {
+        podCidrs: ['10.244.0.0/26'],
+        serviceCidrs: ['10.96.0.0/16'],
+        quarantineSeconds: 5,
+        ...(this.controllerRole && { role: this.controllerRole }),
+      },
     });
     this.northbound.transact(foreignRows);
     this.#foreignRows = findForeignRows(this);
@@ -119,7 +128,7 @@ export class Cluster {
     // The controller creates this Subnet.
     const retain = { metadata: { name: 'default' }, spec: { retain: 'StatefulSets' } };
     const edit = () => this.api.all('NetworkConfig').size > 0 && this.api.call('PATCH', sources.Subnet.type, retain);
-    this.time.after(2_500, edit, this.time.world);
+    if (!this.controllerRole) this.time.after(2_500, edit, this.time.world);
   }
 
   /** What is not as it must be once all faults have ended, as sentences. */
@@ -277,6 +286,7 @@ export class Cluster {
     const registry = new Registry();
     const gauge = (name: string) => new Gauge({ name, help: name, registers: [registry] });
     const controller = new Controller({
+      role: this.controllerRole,
       connection: this.#connection(program),
       database: {
         northbound: ['tcp:127.0.0.1:6641'],

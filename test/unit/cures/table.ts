@@ -18,6 +18,9 @@ const agentReport: Elsewhere = { needs: 'a node', test: 'unit/kinds/node-network
 const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   Pending: { needs: 'time', test: 'integration/api/kubectl.test.ts' },
   NoNetworkConfig: { needs: 'a database', test: 'integration/operator/controller/conditions.test.ts' },
+  NotPrimary: { needs: 'the secondary role', test: 'unit/topology/secondary-role.test.ts' },
+  DropInUnsupported: { needs: 'the secondary role', test: 'unit/topology/secondary-role.test.ts' },
+  RoleMismatch: { needs: 'the secondary role', test: 'integration/simulation/controller-role.test.ts' },
   NameTaken: { needs: 'a database', test: 'integration/reconcile/line.test.ts' },
   Unsupported: { needs: 'a database', test: 'e2e/flow-export.test.ts' },
   DatabaseUnreachable: { needs: 'a database', test: 'unit/kinds/network-config/cases/database-away.out.yaml' },

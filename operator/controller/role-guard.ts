@@ -1,0 +1,109 @@
+/**
+ * Keeps a controller from working in another role than the installation has. The API server refuses an edit of `spec.role`, but a user or a
+ * restore can delete the NetworkConfig and create another one, and a plain manifest can drop the flag `--role`.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import {
+  buildConditions,
+  defaultName,
+  findCondition,
+  kinds,
+  type NetworkConfig,
+  type NodeNetwork,
+  type Verdicts,
+} from '../../src/api/index.ts';
+import { type KubeClient, KubeError, type KubeObject } from '../../src/kube/index.ts';
+import type { Log } from '../../src/log.ts';
+import type { Inputs } from '../../src/model/facts.ts';
+import { type Role, roleHas, roleMismatch } from '../../src/model/role.ts';
+import { type Finding, trueFor, verdict } from '../../src/model/verdict.ts';
+import type { Watch } from './watch.ts';
+
+/** Milliseconds between two checks while the roles differ. */
+const RECHECK_MS = 2_000;
+
+/** The guard of one controller process. */
+export class RoleGuard {
+  readonly role: Role;
+  readonly #client: KubeClient;
+  readonly #log: Log;
+  #mismatch: Finding | undefined;
+
+  /** @param client a client that may write without the Lease, because a controller in the wrong role must never take the Lease */
+  constructor(role: Role, client: KubeClient, log: Log) {
+    this.role = role;
+    this.#client = client;
+    this.#log = log;
+  }
+
+  /** Why the controller must change nothing; `undefined` while the roles agree. */
+  get mismatch(): Finding | undefined {
+    return this.#mismatch;
+  }
+
+  /** Resolves when nothing in the cluster contradicts the controller's role. @throws KubeError */
+  async waitForAgreement(signal: AbortSignal): Promise<void> {
+    for (;;) {
+      const config = await this.#readConfig(signal);
+      const mismatch = (config && roleMismatch(this.role, config.spec)) ?? (await this.#lostRole(config, signal));
+      if (mismatch && mismatch.message !== this.#mismatch?.message) this.#log.error(mismatch.message);
+      this.#mismatch = mismatch;
+      if (!mismatch) return;
+      if (config) await this.#report(config, mismatch);
+      await delay(RECHECK_MS, undefined, { signal });
+    }
+  }
+
+  /** Ends the controller when a NetworkConfig with another role arrives. After its restart, the controller waits for agreement. */
+  follow(feed: Watch, end: (error: Error) => void): void {
+    feed.listen({
+      put: (kind, _key, facts) => {
+        if (kind !== 'NetworkConfig') return;
+        this.#mismatch ??= roleMismatch(this.role, (facts as Inputs['NetworkConfig']).spec);
+        if (this.#mismatch) end(new Error(this.#mismatch.message));
+      },
+    });
+  }
+
+  async #readConfig(signal: AbortSignal): Promise<(NetworkConfig & KubeObject) | undefined> {
+    try {
+      return await this.#client.get<NetworkConfig & KubeObject>(kinds.NetworkConfig, { name: defaultName }, { signal });
+    } catch (error) {
+      if (error instanceof KubeError && error.notFound) return undefined;
+      throw error;
+    }
+  }
+
+  /**
+   * If both the flag and the NetworkConfig have lost the role, only the nodes still know it. Their reports count only until the installation
+   * has worked as the primary plugin, so that no single node can stop the controller later.
+   */
+  async #lostRole(config: NetworkConfig | undefined, signal: AbortSignal): Promise<Finding | undefined> {
+    if (roleHas(this.role, 'dropIn') || config?.status?.defaultsCreated) return undefined;
+    const { items } = await this.#client.list<NodeNetwork & KubeObject>(kinds.NodeNetwork, { signal });
+    const node = items.find(({ status }) => status?.dropIn !== undefined);
+    if (!node) return undefined;
+    return {
+      reason: 'RoleMismatch',
+      message: `Subnetes changes nothing, because it was started as the primary network plugin, and NodeNetwork ${node.metadata.name} shows that it was installed beside another plugin. Delete the NetworkConfig, and run subnetes install --secondary. To change the role, uninstall Subnetes first.`,
+    };
+  }
+
+  /** An accepted NetworkConfig keeps its conditions, because a controller in the right role may still be leading. */
+  async #report({ metadata, status }: NetworkConfig & KubeObject, mismatch: Finding): Promise<void> {
+    const previous = status?.conditions ?? [];
+    if ((findCondition(previous, 'Accepted')?.status ?? 'Unknown') !== 'Unknown') return;
+    const verdicts: Verdicts = {
+      Accepted: verdict('Accepted', mismatch),
+      ResolvedRefs: trueFor('ResolvedRefs'),
+      Programmed: { status: 'False', reason: 'Withheld', message: 'The network stays as it is.' },
+      Ready: verdict('Ready', mismatch),
+    };
+    const { generation, resourceVersion } = metadata;
+    const conditions = buildConditions(verdicts, { generation, previous, now: new Date() });
+    const patch = { status: { conditions, observedGeneration: generation } };
+    await this.#client
+      .patch(kinds.NetworkConfig, { name: defaultName }, patch, { subresource: 'status', resourceVersion })
+      .catch((error: unknown) => this.#log.warn('cannot write the conditions of the NetworkConfig', { error }));
+  }
+}

@@ -1,0 +1,142 @@
+/** The fields by which objects ask for a feature that only one role has. The controller's conditions and `subnetes lint` both read this table. */
+import { systemNamespace } from '../api/index.ts';
+import type { World } from '../store/store.ts';
+import { mainInterface } from './addressing/pod-ip.ts';
+import type { Inputs } from './facts.ts';
+import { everyDomainName } from './policies/cluster-network-policies.ts';
+import { type RefusableFeature, roleOf, roleRefusal } from './role.ts';
+import type { Finding } from './verdict.ts';
+
+/** One way in which an object asks for a feature. */
+interface FeatureUse<Facts> {
+  readonly feature: RefusableFeature;
+  /** The path of the field in the manifest. */
+  readonly field: string;
+  /** How the message names the request. The default is the field. */
+  readonly subject?: string;
+  isUsed(facts: Facts): boolean;
+}
+
+/** A field of the spec that asks for a feature, unless it is absent, false or an empty list. */
+const specField = <Facts extends { readonly spec: object }>(
+  name: keyof Facts['spec'] & string,
+  feature: RefusableFeature,
+): FeatureUse<Facts> => ({
+  feature,
+  field: `spec.${name}`,
+  isUsed(facts) {
+    const spec: Facts['spec'] = facts.spec;
+    const value = spec[name];
+    return Array.isArray(value) ? value.length > 0 : Boolean(value);
+  },
+});
+
+const uses: { readonly [Kind in keyof Inputs]?: readonly FeatureUse<Inputs[Kind]>[] } = {
+  NetworkConfig: [
+    specField('hybridOverlay', 'hybridOverlay'),
+    {
+      feature: 'eviction',
+      field: 'spec.misplacedPods',
+      subject: 'spec.misplacedPods: Evict',
+      isUsed: ({ spec }) => spec.misplacedPods === 'Evict',
+    },
+  ],
+  NodeNetwork: [specField('dpdk', 'dpdk')],
+  Vpc: [
+    specField('nodeAttachment', 'nodeAttachment'),
+    specField('servicesForNodes', 'servicesForNodes'),
+    specField('exposedServices', 'servicesForNodes'),
+    specField('sharedServices', 'servicesForNodes'),
+  ],
+  Subnet: [
+    specField('default', 'subnetSelection'),
+    specField('namespaceSelector', 'subnetSelection'),
+    specField('podSelector', 'subnetSelection'),
+    {
+      feature: 'nodeEgressWithoutSnat',
+      field: 'spec.egress',
+      subject: 'egress.mode Distributed without SNAT',
+      isUsed: ({ spec: { egress } }) =>
+        egress.mode === 'Distributed' && (egress.snat !== 'Enabled' || egress.snatExceptions !== undefined),
+    },
+  ],
+  VpcClass: [
+    {
+      feature: 'claimedMainInterface',
+      field: 'spec.interfaces',
+      subject: 'A VpcClass that gives pods their eth0',
+      isUsed: ({ spec }) => spec.interfaces !== 'Additional',
+    },
+  ],
+  VpcClaim: [specField('exposedServices', 'servicesForNodes'), specField('sharedServices', 'servicesForNodes')],
+  IP: [
+    {
+      feature: 'mainAddresses',
+      field: 'spec.interface',
+      subject: 'An address for eth0',
+      isUsed: ({ spec }) =>
+        spec.interface === mainInterface && (spec.target?.kind === 'Pod' || spec.target?.kind === 'VirtualMachine'),
+    },
+  ],
+  NetworkAttachment: [
+    {
+      feature: 'mainDevices',
+      field: 'spec.interface',
+      subject: 'A device as eth0',
+      isUsed: ({ spec }) => spec.interface === mainInterface,
+    },
+    {
+      // The pods of these namespaces must be able to start while the agent is down.
+      feature: 'systemAttachments',
+      field: 'spec.provision',
+      subject: 'provision: WithPod in a system namespace',
+      isUsed: ({ meta, spec }) =>
+        spec.provision !== 'OnRequest' && (meta.namespace === 'kube-system' || meta.namespace === systemNamespace),
+    },
+  ],
+  SecurityGroup: [
+    {
+      feature: 'mainSecurityGroups',
+      field: 'spec.interfaces',
+      subject: 'eth0 in spec.interfaces',
+      isUsed: ({ spec }) => spec.interfaces?.includes(mainInterface) === true,
+    },
+  ],
+  LoadBalancerIPPool: [specField('cidrs', 'poolRanges'), specField('ranges', 'poolRanges')],
+  Egress: [{ feature: 'egress', field: 'kind', subject: 'An Egress', isUsed: () => true }],
+  ClusterNetworkPolicy: [
+    {
+      feature: 'domainNames',
+      field: 'spec.egress',
+      subject: 'Matching domainNames on the interfaces of Subnetes',
+      isUsed: (policy) => everyDomainName([policy]).length > 0,
+    },
+  ],
+};
+
+/** A refusal, and the field that causes it. */
+export interface FieldRefusal {
+  readonly field: string;
+  readonly finding: Finding;
+}
+
+/** Everything that an object asks for and the installation's role does not have. */
+export function refusalsOf<Kind extends keyof Inputs>(
+  world: World<Inputs>,
+  kind: Kind,
+  facts: Inputs[Kind],
+): readonly FieldRefusal[] {
+  const role = roleOf(world);
+  const ofKind: readonly FeatureUse<Inputs[Kind]>[] = uses[kind] ?? [];
+  return ofKind.flatMap(({ feature, field, subject = field, isUsed }) => {
+    const finding = roleRefusal(role, feature, subject);
+    return finding && isUsed(facts) ? [{ field, finding }] : [];
+  });
+}
+
+/** The first refusal of an object, for its condition Accepted. */
+export const refusalOf = <Kind extends keyof Inputs>(
+  world: World<Inputs>,
+  kind: Kind,
+  facts: Inputs[Kind],
+): Finding | undefined => refusalsOf(world, kind, facts)[0]?.finding;

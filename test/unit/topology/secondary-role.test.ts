@@ -1,0 +1,220 @@
+// What each feature means while another network plugin owns eth0.
+
+import assert from 'node:assert/strict';
+import { stringify } from 'yaml';
+import { ipStep } from '../../../src/allocation/lifecycle.ts';
+import { apiVersion } from '../../../src/api/index.ts';
+import { changeViolations } from '../../../src/api/validate.ts';
+import { idOf, ownKind } from '../../../src/manifests/complete.ts';
+import { readManifest } from '../../../src/manifests/documents.ts';
+import type { Role } from '../../../src/model/role.ts';
+import { lint } from '../../../src/preview/lint/lint.ts';
+import { slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';
+import { exportConditions } from '../../../src/topology/clusterset/export-conditions.ts';
+import { whyClosed } from '../../../src/topology/egress/open-destinations.ts';
+import { mirrorPlan } from '../../../src/topology/mirrors/mirrors.ts';
+import { clusterPolicyNotices, serviceNotices } from '../../../src/topology/policies/notices.ts';
+import { addressConflictOf } from '../../../src/topology/services/address-conflicts.ts';
+import { storeOf } from '../../support/laws/controller-line.ts';
+import { object } from '../../support/laws/objects.ts';
+import { History, sketch } from '../../support/topology/history.ts';
+import {
+  attachment,
+  besideAnotherPlugin,
+  ownLabel,
+  refusedRequests,
+  secondaryConfig,
+  service,
+  team,
+  vpcClass,
+} from '../../support/topology/secondary.ts';
+import { after } from '../cures/steps.ts';
+
+const otherGroups: Readonly<Record<string, string>> = {
+  ClusterNetworkPolicy: 'policy.networking.k8s.io/v1alpha2',
+  ServiceExport: 'multicluster.x-k8s.io/v1alpha1',
+};
+
+/** The errors and refusals of `subnetes lint`. A later line replaces an earlier one for the same object. */
+function linted(lines: readonly string[], role?: Role): readonly string[] {
+  const objects = new Map(lines.map(sketch).map((each) => [idOf(each), each]));
+  const texts = [...objects.values()].map(({ status: _, ...each }) =>
+    stringify({ apiVersion: otherGroups[each.kind] ?? (ownKind(each) ? apiVersion : 'v1'), ...each }),
+  );
+  return lint([readManifest('all.yaml', texts.join('---\n'))], undefined, role)
+    .filter(({ severity, code }) => severity === 'error' || code === 'NotPrimary')
+    .map(({ severity, object, code, message }) => `${severity} ${object} ${code}: ${message}`);
+}
+
+describe('beside another network plugin', () => {
+  let base: History;
+  before(() => {
+    base = History.of(...besideAnotherPlugin);
+  });
+  const ipsOf = ({ now }: History) => now.world.all('IP').filter((key) => key.startsWith('t/'));
+
+  it('the role of a NetworkConfig can be neither changed nor dropped', () => {
+    const config = (role?: string) => ({ metadata: { name: 'default' }, spec: { ...(role && { role }) } });
+    const refused = (from?: string, to?: string) => changeViolations('NetworkConfig', config(from), config(to)).length;
+    assert.deepEqual(
+      [refused('Secondary'), refused('Secondary', 'Primary'), refused(undefined, 'Secondary')],
+      [1, 1, 1],
+    );
+    assert.deepEqual([refused('Primary'), refused(undefined, 'Primary'), refused('Secondary', 'Secondary')], [0, 0, 0]);
+  });
+
+  describe('the controller and lint refuse', () => {
+    for (const { lines, advice, fix } of refusedRequests)
+      it(lines.at(-1)!, () => {
+        const id = idOf(sketch(lines.at(-1)!));
+        const refused = after(base, lines);
+        assert.match(refused.says(id), /^NotPrimary: /);
+        assert.match(refused.says(id), advice);
+        assert.deepEqual(linted([...besideAnotherPlugin, ...lines]), [`error ${id} ${refused.says(id)}`]);
+        for (const owner of ['IP/t/db-net1', 'Subnet/lan', 'Vpc/red', 'Gateway/edge'])
+          assert.deepEqual(refused.rows(owner), base.rows(owner), owner);
+        if (fix.length === 0) return;
+        const fixed = fix.reduce(after, refused);
+        const conditions = fixed.status(id).conditions as readonly { type: string; status: string }[];
+        assert.equal(conditions.find(({ type }) => type === 'Ready')?.status, 'True', fixed.says(id));
+      });
+
+    for (const cidr of ['10.244.3.0/24', '10.96.0.0/24', 'fd44::/64'])
+      it(`a Subnet with ${cidr}, which pods reach through eth0`, () => {
+        const line = `Subnet more {vpc: red, cidrs: ["${cidr}"]}`;
+        const said = base.apply(line).says('Subnet/more');
+        assert.match(said, /^Overlap: .* spec.(pod|service)Cidrs/);
+        assert.deepEqual(linted([...besideAnotherPlugin, line]), [`error Subnet/more ${said}`]);
+      });
+
+    for (const line of [
+      service('type: LoadBalancer, loadBalancerClass: subnetes.io/pool'),
+      ...['selector: {app: db}', 'type: NodePort', 'type: LoadBalancer'].map((more) => `${service(more)} ${ownLabel}`),
+    ])
+      it(line, () => {
+        const history = base.apply(line);
+        const [notice] = serviceNotices(history.now.world, 't/db');
+        assert.deepEqual(linted([secondaryConfig(), line]), [`error Service/t/db NotPrimary: ${notice?.message}`]);
+        assert.equal(history.says('Service/t/db'), '');
+      });
+
+    it('domain names, which then match nothing', () => {
+      const line =
+        'ClusterNetworkPolicy out {tier: Admin, priority: 1, subject: {namespaces: {}}, egress: [{action: Accept, to: [{domainNames: [example.org]}]}]}';
+      const history = base.apply(line);
+      const [notice] = clusterPolicyNotices(history.now.world, 'out');
+      assert.deepEqual(linted([secondaryConfig(), line]), [
+        `warning ClusterNetworkPolicy/out NotPrimary: ${notice?.message}`,
+      ]);
+      assert.deepEqual(history.rows('ClusterNetworkPolicy/out', 'ACL'), []);
+    });
+
+    it("the export of a labelled Service, and write nothing on another Service's export", () => {
+      const conditions = (line: string) =>
+        exportConditions(
+          storeOf([secondaryConfig(), line, 'ServiceExport t/db'].map((each) => object(sketch(each)))).world,
+          't/db',
+        );
+      const own = `${service()} ${ownLabel}`;
+      assert.equal(conditions(service()), undefined);
+      assert.deepEqual(linted([secondaryConfig(), own, 'ServiceExport t/db']), [
+        `error ServiceExport/t/db NotPrimary: ${conditions(own)?.[0]?.message}`,
+      ]);
+    });
+  });
+
+  it('lint takes the role from its caller if the files have no NetworkConfig, and assumes no pod range', () => {
+    const lines = ['Vpc red {}', 'Subnet a {vpc: red, cidrs: [10.244.0.0/24]}', 'NodeNetwork n1 {dpdk: {cores: [1]}}'];
+    assert.deepEqual(linted(lines), []);
+    assert.match(linted(lines, 'Secondary').join('\n'), /^error NodeNetwork\/n1 NotPrimary: spec.dpdk[^\n]*$/);
+  });
+
+  it('only selected pods get IPs, and a connected pod keeps its IP without the NetworkAttachment', () => {
+    assert.deepEqual(ipsOf(base), ['t/db-net1']);
+    assert.equal(ipStep(base.remove('NetworkAttachment/t/lan').now.world, 't/db-net1'), 'none');
+  });
+
+  it('a pod that already runs is pending, is no endpoint, and loses its reserve with the NetworkAttachment', () => {
+    const history = base
+      .stored((each) =>
+        idOf(each) === 'Pod/t/plain'
+          ? {
+              ...each,
+              metadata: { ...each.metadata, uid: 'stored', labels: { app: 'db' } },
+              status: { podIP: '10.244.0.7' },
+            }
+          : each,
+      )
+      .apply(`${service()} ${ownLabel}`, attachment('services: [db]'));
+    assert.deepEqual(history.status('NetworkAttachment/t/lan').pods, { attached: 1, pending: 1, shadowed: 0 });
+    assert.match(history.says('IP/t/plain-net1'), /^NotRequested: .* Recreate the pod/);
+    const [slice] = history.now.world.derive(slicesToWrite, 't/db');
+    assert.deepEqual(
+      slice?.endpoints?.map(({ targetRef }) => targetRef?.name),
+      ['db'],
+    );
+    assert.equal(ipStep(history.now.world, 't/plain-net1'), 'none');
+    assert.equal(ipStep(history.remove('NetworkAttachment/t/lan').now.world, 't/plain-net1'), 'delete');
+  });
+
+  it('a NetworkAttachment reports nodes without the drop-in, unless pods request it through Multus', () => {
+    const history = base.apply('NodeNetwork n1 with {status: {chassis: n1, dropIn: Unsupported}}');
+    assert.match(history.says('NetworkAttachment/t/lan'), /^DropInUnsupported: Pods on node n1 .* OnRequest/);
+    assert.match(after(history, attachment('provision: OnRequest')).says('NetworkAttachment/t/lan'), /^InForce/);
+  });
+
+  it("a claim gets no range of the other plugin, and no Vpc reaches that plugin's pods through a node", () => {
+    const history = base.apply(
+      vpcClass('interfaces: Additional', '10.244.0.0/15'),
+      team,
+      'VpcClaim team/main {}',
+      'Vpc red {allowedPrivateCidrs: [10.0.0.0/8]}',
+    );
+    assert.deepEqual(history.status('Subnet/team--main--pods').cidrs, ['10.245.0.0/24']);
+    assert.match(whyClosed(history.now.world, 'red', '10.244.0.7') ?? '', /other network plugin/);
+    assert.equal(whyClosed(history.now.world, 'red', '10.9.0.7'), undefined);
+  });
+
+  it('SecurityGroups, QoSPolicies and mirrors cover our interfaces, and count only pods that have one', () => {
+    const history = base.apply(
+      'SecurityGroup t/a {podSelector: {}}',
+      'QoSPolicy t/a {podSelector: {}, egress: {rate: 10M}}',
+      'MirrorSession t/a {podSelector: {matchLabels: {app: db}}, sink: {pod: {name: plain}}}',
+    );
+    assert.equal(history.status('SecurityGroup/t/a').members, 1);
+    assert.deepEqual(history.status('QoSPolicy/t/a').pods, { selected: 1, shadowed: 0 });
+    assert.match(history.says('MirrorSession/t/a'), /Sink pod plain has no interface of Subnetes/);
+    const wider = history.apply('NetworkAttachment t/all {podSelector: {}, interface: net2, subnet: lan}');
+    assert.equal(wider.status('SecurityGroup/t/a').members, 3);
+    assert.equal(wider.now.world.derive(mirrorPlan, 't/a')?.sink?.port, 't.plain-net2');
+    assert.equal(wider.status('MirrorSession/t/a').pods, 1);
+  });
+
+  it('a labelled Service with our class has an address on a Gateway, also without endpoints', () => {
+    const history = base.apply(`${service('type: LoadBalancer, loadBalancerClass: subnetes.io/pool')} ${ownLabel}`);
+    assert.match(history.says('Service/t/db'), /^192\.0\.2\.\d+$/);
+  });
+
+  it('any other Service gets no row, slice, status or event', () => {
+    const history = base.apply(
+      service('type: LoadBalancer, externalIPs: [203.0.113.5], sessionAffinity: ClientIP'),
+      attachment('services: [db]'),
+    );
+    const { world } = history.now;
+    assert.deepEqual(history.status('Service/t/db'), {});
+    assert.deepEqual(
+      [history.rows('Service/t/db'), world.derive(slicesToWrite, 't/db'), serviceNotices(world, 't/db')],
+      [[], [], []],
+    );
+    assert.equal(addressConflictOf(world, { ...world.get('Service', 't/db')!, ingress: ['203.0.113.6'] }), undefined);
+  });
+
+  it("a Vpc reaches the other plugin's Services through clusterServices, even if an endpoint's address is also in the Vpc", () => {
+    const history = base.apply(
+      service(),
+      'EndpointSlice t/db with {labels: {kubernetes.io/service-name: db}, addressType: IPv4, ports: [{port: 80}], endpoints: [{addresses: [10.70.1.99]}]}',
+      'Vpc red {clusterServices: [{namespace: t, name: db}]}',
+    );
+    assert.deepEqual(history.status('Vpc/red').clusterServices, ['t/db']);
+  });
+});
