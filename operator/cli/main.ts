@@ -237,6 +237,10 @@ program
   .addOption(new Option('-o, --output <format>', 'format of the result').choices([...formats, 'sarif']).default('text'))
   .option('--fix', 'rewrite mistakes that have only one fix, such as host bits in 10.1.0.5/24')
   .option('--strict', 'exit with 1 on warnings too')
+  .option(
+    '--secondary',
+    'assume that Subnetes runs beside another network plugin, unless the files have a NetworkConfig',
+  )
   .action(async (paths: readonly string[], flags: LintFlags) =>
     run<LintFlags>(async (all) => (await import('./manifests/lint.ts')).lintFiles(paths, all))(flags),
   );

@@ -2,11 +2,14 @@
  * Stand-ins for the network admin's objects that an App only names. Without them the preview would stop at the missing reference, and
  * would check nothing behind it. A stand-in permits everything, so that it causes no finding of its own.
  */
+
 import { apiVersion, classLabel, type GatewaySpec, type IPSpec, type VpcClassSpec } from '../api/index.ts';
 import { nameOf, ownKind, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
+import { type Role, roleHas, roleIn } from '../model/role.ts';
 import { type Address, bitsOf, type Family, formatAddress, parseAddress } from '../net/address.ts';
 import { type Cidr, formatCidr, parseCidr } from '../net/cidr.ts';
+import { roleAmong } from '../preview/surroundings.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import { namespaceOf } from './app-objects.ts';
 
@@ -60,6 +63,7 @@ function classesAndNamespaces(objects: readonly ManifestObject[]): readonly Mani
   const namespaces = new Map(ofKind('Namespace').map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
   const floating = ofKind('IP').filter(({ spec }) => spec?.floating);
   const externalOf = new Map(floating.map((ip) => [namespaceOf(ip), String(ip.spec?.subnet)]));
+  const role = roleIn({ role: roleAmong(objects) });
   const assumed = new Map<string, ManifestObject>();
   for (const namespace of new Set(ofKind('VpcClaim').map(namespaceOf))) {
     const external = externalOf.get(namespace);
@@ -69,13 +73,14 @@ function classesAndNamespaces(objects: readonly ManifestObject[]): readonly Mani
     const name = labels[classLabel];
     if (name === undefined || classes.includes(name)) continue;
     if (external !== undefined || !assumed.has(`VpcClass/${name}`))
-      assumed.set(`VpcClass/${name}`, generousClass(name, external ?? assumedName));
+      assumed.set(`VpcClass/${name}`, generousClass(name, external ?? assumedName, role));
   }
   return [...assumed.values()];
 }
 
-const generousClass = (name: string, external: string): ManifestObject =>
+const generousClass = (name: string, external: string, role: Role): ManifestObject =>
   resource('VpcClass', name, {
+    ...(!roleHas(role, 'claimedMainInterface') && { interfaces: 'Additional' }),
     ranges: [{ cidr: claimSupply, prefixLength: 22 }],
     ownRanges: ['0.0.0.0/1', '128.0.0.0/2', '192.0.0.0/3', '2000::/3', 'fc00::/7'],
     limits: { claims: 16, subnets: 256, ipv4Addresses: 2 ** 24, peerings: 256 },

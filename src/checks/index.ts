@@ -1,4 +1,5 @@
 /** Checks a whole cdk8s App at synthesis, with the code of `subnetes lint` and with checks that need to know all workloads. */
+
 import { Construct, type IConstruct } from 'constructs';
 import { stopWarningOfEqualNames } from '../constructs/equal-names.ts';
 import { validateOnce, warn } from '../constructs/synthesis.ts';
@@ -8,6 +9,7 @@ import { dnsFindings } from './dns-findings.ts';
 import { egressFindings } from './egress-findings.ts';
 import { equalNameFindings, lintFindings } from './lint-findings.ts';
 import { checkOptions, listOf } from './options.ts';
+import { tierRefusals } from './role-findings.ts';
 import { ruleFindings } from './rule-findings.ts';
 import { settingsOf } from './settings.ts';
 import { workloadFindings } from './workload-findings.ts';
@@ -90,7 +92,7 @@ function findingsOf(app: IConstruct): readonly AppFinding[] {
     return found.every(({ severity }) => severity !== 'error');
   };
   const model = modelOf(app);
-  if (!passes(equalNameFindings(model))) return found;
+  if (!passes([...equalNameFindings(model), ...tierRefusals(model)])) return found;
   const { findings, simulation } = lintFindings(model, existing);
   if (!passes(findings) || model.refused.some(({ construct }) => construct?.node.validate().length)) return found;
   passes([

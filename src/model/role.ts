@@ -83,6 +83,10 @@ const features = {
     role: 'Primary',
     instead: 'Remove egress.snat and egress.snatExceptions, or leave through a Gateway on a physical network.',
   },
+  tiers: {
+    role: 'Primary',
+    instead: 'Use the plain constructs: a VpcClaim or a Vpc with Subnets, a NetworkAttachment, and SecurityGroups.',
+  },
   claimedMainInterface: { role: 'Primary', instead: 'Create the VpcClass again with spec.interfaces: Additional.' },
   systemAttachments: {
     role: 'Primary',

@@ -14,7 +14,7 @@ const node: ManifestObject = { apiVersion: 'v1', kind: 'Node', metadata: { name:
 const config: ManifestObject = { apiVersion, kind: 'NetworkConfig', metadata: { name: defaultName } };
 
 /** The role of the first NetworkConfig among some objects; `undefined` if there is none. */
-function roleAmong(objects: readonly ManifestObject[]): Role | undefined {
+export function roleAmong(objects: readonly ManifestObject[]): Role | undefined {
   const own = objects.find((each) => ownKind(each) === 'NetworkConfig');
   return own && roleIn(own.spec);
 }

@@ -14,6 +14,7 @@ export interface LintFlags {
   readonly output: 'text' | 'json' | 'sarif';
   readonly fix?: boolean;
   readonly strict?: boolean;
+  readonly secondary?: boolean;
 }
 
 /** Checks the manifests below some paths. */
@@ -21,7 +22,7 @@ export async function lintFiles(paths: readonly string[], flags: LintFlags): Pro
   if (flags.fix) await fixFiles(await readFiles(paths));
   const manifests = (await readManifests(paths)).map(withBuildFinding);
   tellAssumed(manifests, 'default', 'write it into them or into a kustomization');
-  const all = lint(manifests, () => doing('checking the objects'));
+  const all = lint(manifests, () => doing('checking the objects'), flags.secondary ? 'Secondary' : undefined);
   // Notes have a list of their own, so that a script can take an empty `findings` for "no mistakes".
   const findings = all.filter(({ severity }) => severity !== 'note');
   const notes = all.filter(({ severity }) => severity === 'note');

@@ -7,6 +7,8 @@
  * heartbeats. The controller also writes the state into the NodeNetwork, because the agent can't.
  *
  * A former network plugin may have left the condition behind, as Calico does when it stops. It is cleared once the node's agent is ready.
+ *
+ * Beside another network plugin, the Node's conditions belong to that plugin, and most pods need no agent. Only the NodeNetwork is written then.
  */
 
 import { agentAwayReason } from '../../../src/api/group.ts';
@@ -20,7 +22,9 @@ import {
 } from '../../../src/api/index.ts';
 import { KeyedQueue, KubeError, type KubeObject, Reflector } from '../../../src/kube/index.ts';
 import type { PodObject } from '../../../src/kube/objects.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
+import { isAgentAway } from '../../../src/topology/health/fitness.ts';
 import { patchAt, type StageContext } from '../stage.ts';
 
 /** `reason` of the condition when the agent is back. */
@@ -70,7 +74,7 @@ export class AgentPresence {
       // A pod that was deleted while no controller led has no event.
       onResync: () => {
         const { world } = context.store;
-        for (const node of world.all('Node')) if (world.get('Node', node)?.isAgentAway) this.#look(node);
+        for (const node of world.all('Node')) if (isAgentAway(world, node)) this.#look(node);
       },
       log: context.log,
     });
@@ -140,6 +144,10 @@ export class AgentPresence {
     if (!configured && this.#unready.has(name)) this.#excused.add(name);
     else if (this.#excused.delete(name) && this.#unready.has(name)) this.#beginGrace(name);
     const away = configured && this.#unready.has(name) && this.#unready.get(name) === undefined;
+    if (!hasFeature(store.world, 'foreignWrites')) {
+      const isInGrace = configured && !away && this.#unready.has(name);
+      return !isInGrace && this.#markNodeNetwork(name, away);
+    }
     const node = await client.get(sources.Node.type, { name }).catch((error: unknown) => {
       if (error instanceof KubeError && error.notFound) return undefined;
       throw error;
@@ -182,6 +190,18 @@ export class AgentPresence {
     return true;
   }
 
+  async #markNodeNetwork(name: string, away: boolean): Promise<boolean> {
+    const patch = (object: KubeObject): object | undefined => {
+      if (((object as unknown as NodeNetwork).status?.agentAway ?? false) === away) return undefined;
+      if (!away) return { status: { agentAway: null } };
+      const command = `kubectl -n ${systemNamespace} describe pod ${this.#agentsOf(name)[0]?.metadata.name ?? ''}`;
+      return { status: { ...doubted(object, command)?.status, agentAway: true } };
+    };
+    if (!(await patchAt(this.#context, 'NodeNetwork', name, patch, 'status'))) return false;
+    this.#context.log.info(away ? 'the agent of a node is down' : 'the agent of a node is back', { node: name });
+    return true;
+  }
+
   #explain(node: string): string {
     const [pod] = this.#agentsOf(node);
     const reason = pod?.status?.containerStatuses?.find(({ state }) => state?.waiting)?.state?.waiting?.reason;
@@ -193,11 +213,14 @@ export class AgentPresence {
 }
 
 /** The status of a NodeNetwork that says Ready though its agent is away; the agent corrects it when it is back. */
-function doubted(object: KubeObject): object | undefined {
+function doubted(
+  object: KubeObject,
+  command = `kubectl describe node ${object.metadata.name}`,
+): { readonly status: object } | undefined {
   const { metadata, status } = object as unknown as NodeNetwork;
   const previous = status?.conditions ?? [];
   if (findCondition(previous, 'Ready')?.status !== 'True') return undefined;
-  const message = `The agent of node ${metadata.name} is not ready, so what it last said may be outdated. See kubectl describe node ${metadata.name}`;
+  const message = `The agent of node ${metadata.name} is not ready, so what it last said may be outdated. See ${command}`;
   const verdicts = {
     ...Object.fromEntries(previous.map((condition) => [condition.type, condition])),
     Ready: { status: 'Unknown', reason: 'AgentLost', message },

@@ -37,7 +37,9 @@ export interface Duty {
 export interface Evidence {
   readonly node: Pick<Inputs['Node'], 'ready' | 'cordoned' | 'isAgentAway' | 'labels'> | undefined;
   readonly report:
-    | Partial<Pick<Inputs['NodeNetwork'], 'isDoubted' | 'trafficFaults' | 'encryption' | 'providerNetworks'>>
+    | Partial<
+        Pick<Inputs['NodeNetwork'], 'isAgentAway' | 'isDoubted' | 'trafficFaults' | 'encryption' | 'providerNetworks'>
+      >
     | undefined;
 }
 
@@ -56,7 +58,8 @@ export function judge(world: World<Inputs>, { node, report }: Evidence, duty: Du
   const silent = duty.routedFamilies?.find((family) => faults.includes(sessionFaults[family]));
   if (silent) return broken(`It has no BGP session for ${familyName(silent)}.`);
   if (!node || !countsAsReady(world, node)) return { grade: 'unknown', why: 'The Node is not ready.' };
-  if (node.isAgentAway || (node.ready && report?.isDoubted)) return { grade: 'unknown', why: 'Its agent is lost.' };
+  if (node.isAgentAway || report?.isAgentAway || (node.ready && report?.isDoubted))
+    return { grade: 'unknown', why: 'Its agent is lost.' };
   const isExcluded = duty.isBalanced && labelOf(node.labels, excludedLabel) !== undefined;
   return { grade: !duty.isLocal && (node.cordoned || isExcluded) ? 'drained' : 'fit' };
 }
@@ -74,6 +77,10 @@ const storedFitness: Derivation<Inputs, Fitness, [node: string, duty: string]> =
 /** Judges a node by its Node and its NodeNetwork in the store. */
 export const fitnessOf = (world: World<Inputs>, node: string, duty: Duty = {}): Fitness =>
   world.derive(storedFitness, node, JSON.stringify(duty));
+
+/** Whether the controller has recorded that a node's agent is away: in the Node, or beside another plugin in the NodeNetwork. */
+export const isAgentAway = (world: World<Inputs>, node: string): boolean =>
+  (world.get('Node', node)?.isAgentAway ?? world.get('NodeNetwork', node)?.isAgentAway) === true;
 
 /** Whether a node is not known to forward. */
 export const isImpaired = (fitness: Fitness): fitness is Impairment => 'why' in fitness;

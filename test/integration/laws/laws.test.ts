@@ -9,6 +9,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { translatedKinds } from '../../../src/kinds/index.ts';
 import { type Inputs, keyOf } from '../../../src/model/facts.ts';
+import type { Role } from '../../../src/model/role.ts';
 import { bfdOptions, northbound } from '../../../src/northbound/ownership.ts';
 import type { Operation, Row, Value } from '../../../src/ovsdb/index.ts';
 import { splitOwner } from '../../../src/reconcile/line.ts';
@@ -30,14 +31,15 @@ import {
   subnet,
   vpc,
 } from '../../support/laws/objects.ts';
-import { batches, beginning, type Change, crowds, worlds } from '../../support/laws/random-world.ts';
+import { beginning, type Change, crowds } from '../../support/laws/random-world.ts';
+import { worldsByRole } from '../../support/laws/secondary-world.ts';
 import { NorthboundBed } from '../../support/laws/server.ts';
 import '../../support/fuzz/seed.ts';
 
 const { LAWS_SEED, LAWS_RUNS } = process.env;
 /** How many worlds a test tries, and which. */
 const runs = (usual: number): { readonly numRuns: number; readonly seed?: number } => ({
-  numRuns: Number(LAWS_RUNS ?? usual),
+  numRuns: Number(LAWS_RUNS ?? Math.ceil(usual)),
   ...(LAWS_SEED === undefined ? {} : { seed: Number(LAWS_SEED) }),
 });
 
@@ -84,40 +86,42 @@ const unique = (objects: readonly AnyObject[]): readonly AnyObject[] => [
 ];
 
 describe('the laws of the store', () => {
-  it('1, 2: the same objects give the same rows, in any order of arrival', () => {
-    fc.assert(
-      fc.property(worlds, fc.infiniteStream(fc.nat()), (some, luck) => {
-        const objects = unique(some);
-        const shuffled = objects
-          .map((each) => ({ each, rank: luck.next().value as number }))
-          .sort((a, b) => a.rank - b.rank)
-          .map(({ each }) => each);
-        const first = translations(objects);
-        const second = translations(shuffled);
-        for (const [id, one] of first) assert.deepEqual(second.get(id), one, id);
-      }),
-      runs(150),
-    );
-  });
+  for (const { role, share, worlds } of worldsByRole)
+    it(`1, 2: the same objects give the same rows, in any order of arrival (${role})`, () => {
+      fc.assert(
+        fc.property(worlds, fc.infiniteStream(fc.nat()), (some, luck) => {
+          const objects = unique(some);
+          const shuffled = objects
+            .map((each) => ({ each, rank: luck.next().value as number }))
+            .sort((a, b) => a.rank - b.rank)
+            .map(({ each }) => each);
+          const first = translations(objects);
+          const second = translations(shuffled);
+          for (const [id, one] of first) assert.deepEqual(second.get(id), one, id);
+        }),
+        runs(150 * share),
+      );
+    });
 
-  it('4: a store after many changes gives the same rows as a fresh one', () => {
-    fc.assert(
-      fc.property(fc.array(worlds, { minLength: 1, maxLength: 4 }), (steps) => {
-        const store = storeOf([]);
-        let present = new Map<string, AnyObject>();
-        for (const step of steps) {
-          const next = new Map(unique(step).map((each) => [idOf(each), each]));
-          for (const [id, each] of present) if (!next.has(id)) store.remove(each.kind as 'Vpc', keyOf(each.metadata));
-          for (const each of next.values()) putInto(store, each);
-          present = next;
-          const fresh = translations([...next.values()]);
-          for (const [id, one] of fresh) assert.deepEqual(translationOf(store, id), one, id);
-          assert.deepEqual(new Set(ownersOf(store, [...next.values()])), new Set(fresh.keys()), 'what is implied');
-        }
-      }),
-      runs(60),
-    );
-  });
+  for (const { role, share, worlds } of worldsByRole)
+    it(`4: a store after many changes gives the same rows as a fresh one (${role})`, () => {
+      fc.assert(
+        fc.property(fc.array(worlds, { minLength: 1, maxLength: 4 }), (steps) => {
+          const store = storeOf([]);
+          let present = new Map<string, AnyObject>();
+          for (const step of steps) {
+            const next = new Map(unique(step).map((each) => [idOf(each), each]));
+            for (const [id, each] of present) if (!next.has(id)) store.remove(each.kind as 'Vpc', keyOf(each.metadata));
+            for (const each of next.values()) putInto(store, each);
+            present = next;
+            const fresh = translations([...next.values()]);
+            for (const [id, one] of fresh) assert.deepEqual(translationOf(store, id), one, id);
+            assert.deepEqual(new Set(ownersOf(store, [...next.values()])), new Set(fresh.keys()), 'what is implied');
+          }
+        }),
+        runs(60 * share),
+      );
+    });
 });
 
 function putInto(store: ReturnType<typeof storeOf>, each: AnyObject): void {
@@ -140,15 +144,20 @@ describe('the laws of the line', function () {
     await Promise.all(lives.splice(0).map((life) => life.stop()));
   };
   afterEach(kill);
+  /** The `--role` of the controllers that a test starts. */
+  let programRole: Role;
+  beforeEach(() => {
+    programRole = 'Primary';
+  });
   const start = async (epoch: number, objects: readonly AnyObject[]): Promise<ControllerLine> => {
-    const life = new ControllerLine({ endpoint: bed.endpoint, epoch });
+    const life = new ControllerLine({ endpoint: bed.endpoint, epoch, role: programRole });
     lives.push(life);
     life.put(...objects);
     return life.start();
   };
   /** A start that translates while half of the world is still on its way. */
   const startWarm = async (epoch: number, objects: readonly AnyObject[]): Promise<ControllerLine> => {
-    const life = new ControllerLine({ endpoint: bed.endpoint, epoch });
+    const life = new ControllerLine({ endpoint: bed.endpoint, epoch, role: programRole });
     lives.push(life);
     life.line.keepDrainedWhileStandby();
     life.line.warmWhileStandby();
@@ -160,7 +169,7 @@ describe('the laws of the line', function () {
 
   /** A standby beside the leader. It is one step behind. */
   const standBy = async (epoch: number): Promise<ControllerLine> => {
-    const life = new ControllerLine({ endpoint: bed.endpoint, epoch });
+    const life = new ControllerLine({ endpoint: bed.endpoint, epoch, role: programRole });
     lives.push(life);
     return life.standBy();
   };
@@ -170,60 +179,62 @@ describe('the laws of the line', function () {
     standby.line.compareWhileStandby(kindsThatReadTheirState);
   };
 
-  it('3, 4, 5, 6, 7: the database matches the objects after any history, and a restart writes nothing', async () => {
-    const states = new Map<string, number>();
-    await fc.assert(
-      fc.asyncProperty(batches, async (steps) => {
-        await kill();
-        await bed.wipe();
-        await bed.write(...foreigners);
-        const theirs = await foreign(bed);
-        const life = await start(1, beginning);
-        const ever = new Set<string>();
-        await life.reported();
-        remember(life, ever);
-        const standby = await standBy(2);
-        for (const step of steps) {
-          follow(standby, life);
-          for (const change of step) apply(life, change, ever);
+  for (const { role, share, beginning, batches } of worldsByRole)
+    it(`3, 4, 5, 6, 7: the database matches the objects after any history, and a restart writes nothing (${role})`, async () => {
+      programRole = role;
+      const states = new Map<string, number>();
+      await fc.assert(
+        fc.asyncProperty(batches, async (steps) => {
+          await kill();
+          await bed.wipe();
+          await bed.write(...foreigners);
+          const theirs = await foreign(bed);
+          const life = await start(1, beginning);
+          const ever = new Set<string>();
           await life.reported();
-          assert.deepEqual(life.failures, [], 'no translation throws');
           remember(life, ever);
-          for (const each of life.objects) {
-            const state = life.store.world.get('Programming', idOf(each))?.state ?? 'none';
-            states.set(state, (states.get(state) ?? 0) + 1);
+          const standby = await standBy(2);
+          for (const step of steps) {
+            follow(standby, life);
+            for (const change of step) apply(life, change, ever);
+            await life.reported();
+            assert.deepEqual(life.failures, [], 'no translation throws');
+            remember(life, ever);
+            for (const each of life.objects) {
+              const state = life.store.world.get('Programming', idOf(each))?.state ?? 'none';
+              states.set(state, (states.get(state) ?? 0) + 1);
+            }
+            await check(bed, life, ever);
+            assert.deepEqual(await foreign(bed), theirs, 'ours only');
+            life.sent.length = 0;
+            life.line.wake();
+            await life.settled();
+            assert.deepEqual(life.sent, [], 'a second look writes nothing');
           }
-          await check(bed, life, ever);
-          assert.deepEqual(await foreign(bed), theirs, 'ours only');
-          life.sent.length = 0;
-          life.line.wake();
-          await life.settled();
-          assert.deepEqual(life.sent, [], 'a second look writes nothing');
-        }
-        const before = await bed.dump();
-        const { objects } = life;
-        assert.deepEqual(standby.sent, [], 'a standby writes nothing');
-        await life.stop();
-        follow(standby, life);
-        await standby.start();
-        await standby.reported();
-        assert.deepEqual(standby.sent, [], 'a takeover writes nothing');
-        checkMeaning(standby);
-        await kill();
-        const next = await startWarm(3, objects);
-        await next.settled();
-        assert.deepEqual(next.sent, [], 'a restart writes nothing');
-        assert.deepEqual(await bed.dump(), before);
-        checkMeaning(next);
-        await next.reported();
-        assert.deepEqual(next.sent, [], 'nor do its reports');
-        await kill();
-      }),
-      { ...runs(40), examples: [[twoSubnetsWithOneRange]] },
-    );
-    for (const state of ['programmed', 'held', 'withheld'])
-      assert.ok((states.get(state) ?? 0) > 10, `the worlds had too few owners that are ${state}`);
-  });
+          const before = await bed.dump();
+          const { objects } = life;
+          assert.deepEqual(standby.sent, [], 'a standby writes nothing');
+          await life.stop();
+          follow(standby, life);
+          await standby.start();
+          await standby.reported();
+          assert.deepEqual(standby.sent, [], 'a takeover writes nothing');
+          checkMeaning(standby);
+          await kill();
+          const next = await startWarm(3, objects);
+          await next.settled();
+          assert.deepEqual(next.sent, [], 'a restart writes nothing');
+          assert.deepEqual(await bed.dump(), before);
+          checkMeaning(next);
+          await next.reported();
+          assert.deepEqual(next.sent, [], 'nor do its reports');
+          await kill();
+        }),
+        { ...runs(40 * share), examples: [[twoSubnetsWithOneRange]] },
+      );
+      for (const state of ['programmed', 'held', 'withheld'])
+        assert.ok((states.get(state) ?? 0) > 10 * share, `the worlds had too few owners that are ${state}`);
+    });
 
   it('4: rows that go and return get back the references of all owners', async () => {
     await fc.assert(

@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { reasonEntries } from '../../../src/api/reasons.ts';
 import { idOf } from '../../../src/manifests/complete.ts';
-import type { History } from '../../support/topology/history.ts';
+import { History, sketch } from '../../support/topology/history.ts';
+import { besideAnotherPlugin, refusedRequests } from '../../support/topology/secondary.ts';
 import { after, saidBy, start } from '../../unit/cures/steps.ts';
 import { cures } from '../../unit/cures/table.ts';
 
@@ -91,6 +92,14 @@ describe('the laws between tenants hold with the reason', () => {
         assertHoldsNothing(ill, object);
         if (object.startsWith('Subnet/') && ill.now.objects.get(object)?.spec?.vpc) assertOpensNothing(ill, object);
       });
+
+  for (const { lines } of refusedRequests)
+    it(`NotPrimary of ${lines.at(-1)}`, () => {
+      const id = idOf(sketch(lines.at(-1)!));
+      const ill = after(History.of(...besideAnotherPlugin), lines);
+      assertDiscreet(ill);
+      if (isRefused(ill, id)) assertHoldsNothing(ill, id);
+    });
 
   it('of every refusal', () =>
     assert.deepEqual(

@@ -100,6 +100,30 @@ describe('simulated controllers in the secondary role', function () {
     assert.match(accepted()!.message, /NodeNetwork n1 shows that it was installed beside another plugin/);
   });
 
+  scenario('record a lost agent in the NodeNetwork, also across a new leader, and leave the Node alone', async () => {
+    const isAway = () => cluster.api.all('NodeNetwork').get('n1')?.status?.agentAway;
+    // The condition of the other plugin, which the primary role would clear.
+    setStatus(
+      'Node n1 with {status: {conditions: [{type: NetworkUnavailable, status: "True", reason: CalicoIsDown}]}}',
+    );
+    const before = versions('Node');
+    call(
+      'POST',
+      'Pod subnetes-system/agent {nodeName: n1, hostNetwork: true} with {labels: {app.kubernetes.io/component: agent}}',
+    );
+    await cluster.time.sleep(25_000);
+    assert.equal(isAway(), undefined);
+    await cluster.time.sleep(10_000);
+    assert.equal(isAway(), true);
+    for (const program of cluster.programs) cluster.kill(program);
+    await cluster.time.sleep(30_000);
+    assert.equal(isAway(), true);
+    setStatus('Pod subnetes-system/agent with {status: {conditions: [{type: Ready, status: "True"}]}}');
+    await cluster.time.sleep(2_000);
+    assert.equal(isAway(), undefined);
+    assert.deepEqual(versions('Node'), before);
+  });
+
   scenario("move a running pod's reserve with its NetworkAttachment, and let the Subnets go", async () => {
     call('POST', subnet('more', '10.70.2.0/24'));
     call('PATCH', 'NetworkAttachment default/lan {subnet: more}');

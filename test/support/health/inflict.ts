@@ -53,7 +53,7 @@ export async function inflict(cluster: Cluster, router: Router, { what, node = '
 }
 
 /** The bed's agents are no pods, so a pod that is not Ready stands in for the lost one. */
-async function loseAgent(cluster: Cluster, node: string): Promise<Cure> {
+export async function loseAgent(cluster: Cluster, node: string): Promise<Cure> {
   const { api } = cluster.bed.kube;
   const labels = { 'app.kubernetes.io/component': 'agent' };
   const name = `lost-agent-${node}`;

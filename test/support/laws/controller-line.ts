@@ -1,5 +1,6 @@
 // The controller's line without a controller: store, translations and database connection on a real northbound server, fed by hand, and
 // a reporter that writes statuses back into the objects as the API server would keep them.
+
 import { northdConfirmation } from '../../../operator/controller/databases/confirmation.ts';
 import { feedDatabase } from '../../../operator/controller/watch.ts';
 import { buildConditions, type Condition, type Verdicts } from '../../../src/api/index.ts';
@@ -7,6 +8,7 @@ import { allKinds, translatedKinds } from '../../../src/kinds/index.ts';
 import { silentLog } from '../../../src/log.ts';
 import { type Inputs, keyOf } from '../../../src/model/facts.ts';
 import { indexes } from '../../../src/model/indexes.ts';
+import type { Role } from '../../../src/model/role.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
 import { fence, takeEpoch } from '../../../src/northbound/epoch.ts';
 import { northbound, northboundTables } from '../../../src/northbound/ownership.ts';
@@ -42,6 +44,7 @@ export const idOf = (each: AnyObject): string => `${each.kind}/${keyOf(each.meta
 export interface ControllerLineOptions {
   readonly endpoint: string;
   readonly epoch?: number;
+  readonly role?: Role;
   /** The mark on its rows, for a database that another installation wrote. */
   readonly installation?: string;
   readonly observer?: LineObserver;
@@ -87,6 +90,7 @@ export class ControllerLine {
   #running: Promise<void> | undefined;
 
   constructor(options: ControllerLineOptions) {
+    if (options.role) this.store.put('Program', 'default', { role: options.role });
     this.#epoch = options.epoch ?? 1;
     this.#installation = options.installation ?? installation;
     this.database = new TellingClient({

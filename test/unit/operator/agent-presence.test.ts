@@ -79,7 +79,7 @@ describe('the controller and a node whose agent is away', () => {
         : hasNetworkConfig
           ? {}
           : undefined;
-    const store = { world: { get, all: () => ['n1'] }, raw: () => nodeNetwork };
+    const store = { world: { get, all: () => ['n1'], derive: () => 'Primary' }, raw: () => nodeNetwork };
     const feed = { listen: (given: typeof listener) => (listener = given), put: () => {} };
     const line = { submit: (act: () => void) => act() };
     const context = { client, store, feed, line, log: silentLog } as unknown as StageContext;

@@ -1,0 +1,17 @@
+/** Refuses the tiers of the patterns beside another network plugin. A tier promises to isolate its pods, which it cannot do without their eth0. */
+import { roleIn, roleRefusal } from '../model/role.ts';
+import { roleAmong } from '../preview/surroundings.ts';
+import type { AppFinding, AppModel } from './app-model.ts';
+
+/** One error for each tier, if the App or its existing manifests have a NetworkConfig whose role has no tiers. */
+export function tierRefusals({ objects, tiers }: AppModel): readonly AppFinding[] {
+  const role = roleIn({ role: roleAmong(objects.map(({ object }) => object)) });
+  const refusal = roleRefusal(role, 'tiers', 'A tier of a Network or ClaimedNetwork');
+  if (!refusal) return [];
+  return tiers.map(({ construct }) => ({
+    construct,
+    severity: 'error',
+    code: refusal.reason,
+    message: refusal.message,
+  }));
+}
