@@ -7,7 +7,7 @@ import { GoBuildError } from './go-build.ts';
 const source = fileURLToPath(new URL('../operator/cni', import.meta.url));
 
 /** What the plugin is built from. */
-export const pluginSources = ['main.go', 'loopback.go', 'monitor.go', 'go.mod'].map(
+export const pluginSources = ['main.go', 'beside.go', 'loopback.go', 'monitor.go', 'go.mod'].map(
   (name) => new URL(`../operator/cni/${name}`, import.meta.url),
 );
 

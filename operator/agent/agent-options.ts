@@ -3,6 +3,7 @@
 import type { Registry } from 'prom-client';
 import type { KubeClient, KubeConnection } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
+import type { Role } from '../../src/model/role.ts';
 import type { LocalDatabaseOptions } from './local-database.ts';
 import type { Datapath } from './pods/pod-link.ts';
 
@@ -10,6 +11,8 @@ import type { Datapath } from './pods/pod-link.ts';
 export type AgentOptions = {
   /** Name of the Node. */
   readonly node: string;
+  /** The installation's role; Primary when absent. */
+  readonly role?: Role;
   readonly connection: KubeConnection;
   /** Where the local database is: `unix:FILE`. */
   readonly ovs: string;
@@ -21,6 +24,8 @@ export type AgentOptions = {
   readonly cniSocket: string;
   /** Where the container runtime looks for network configurations. */
   readonly cniConfDirectory: string;
+  /** Where it looks for CNI plugins. */
+  readonly cniBinDirectory: string;
   /** The CNI plugin to install and the folder where the container runtime looks for it; absent: it is installed by other means. */
   readonly plugin?: { readonly source: string; readonly folder: string } | undefined;
   /** Where the node's own files are, for devices of pods; found through process 1 when absent. */

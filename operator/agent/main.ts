@@ -2,9 +2,10 @@
 
 import { dirname, join } from 'node:path';
 import packageFile from '../../package.json' with { type: 'json' };
-import { loadConnection } from '../../src/kube/index.ts';
-import { createLog, createMetrics, HealthServer, onShutdown, readFlags } from '../process/index.ts';
+import { KubeClient, loadConnection } from '../../src/kube/index.ts';
+import { createLog, createMetrics, HealthServer, onShutdown, readFlags, readRole } from '../process/index.ts';
 import { Agent } from './agent.ts';
+import { awaitOwnRole } from './beside/role-check.ts';
 import { agentFlags } from './flags.ts';
 import { claimStoredState } from './stored-state.ts';
 
@@ -42,6 +43,7 @@ function splitAddress(text: string): readonly [host: string, port: number] {
 }
 
 const node = values.node ?? process.env.NODE_NAME ?? usage('--node is missing: write the name of the Node');
+const role = readRole('agent', values.role, process.exit);
 // The usual 10 ms would be most of what an idle agent costs.
 const metrics = createMetrics('agent', 40);
 const intervalMs = probeInterval(values['probe-interval']);
@@ -55,11 +57,13 @@ await claimStoredState({
 });
 const agent = new Agent({
   node,
+  role,
   connection,
   ovs: values.ovs,
   southbound: values.southbound?.split(',').filter((part) => part !== ''),
   cniSocket,
   cniConfDirectory: values['cni-conf-dir'],
+  cniBinDirectory: values['cni-bin-dir'],
   plugin: values.plugin === undefined ? undefined : { source: values.plugin, folder: values['cni-bin-dir'] },
   nodeRoot: values['node-root'],
   datapath: datapathOf(values.datapath),
@@ -75,10 +79,11 @@ const agent = new Agent({
   },
 });
 const [host, port] = splitAddress(values['health-address']);
+let wrongRole: string | undefined;
 const health = new HealthServer({
   host,
   port,
-  ready: { network: () => agent.unready() },
+  ready: { network: () => wrongRole ?? agent.unready() },
   registry: metrics.registry,
 });
 
@@ -92,6 +97,12 @@ const shutdown = onShutdown({
   log,
 });
 await health.start();
+const client = new KubeClient(connection);
+await awaitOwnRole(role, values['cni-conf-dir'], client, (reason) => {
+  wrongRole = reason;
+  log.error(reason);
+}).finally(() => client.close());
+wrongRole = undefined;
 agent.start().catch((error: unknown) => {
   log.error('cannot start', { error });
   shutdown.end('the agent could not start', 1);

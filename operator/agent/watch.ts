@@ -1,7 +1,10 @@
 /** How the objects that the agent watches get into its store. `watch-choice.ts` says which ones these are. */
+
+import type { NetworkConfig } from '../../src/api/index.ts';
 import { compareVersions, type KubeClient, type KubeObject, objectKey, Reflector } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { Inputs } from '../../src/model/facts.ts';
+import { type Role, roleHas, roleMismatch } from '../../src/model/role.ts';
 import { isOptional, type SourceKind, sources, trimOf } from '../../src/model/sources.ts';
 import { type AgentInputs, local } from '../../src/node/facts.ts';
 import type { Line } from '../../src/reconcile/line.ts';
@@ -12,6 +15,7 @@ export type ClusterWatchOptions = {
   readonly client: KubeClient;
   readonly line: Line<AgentInputs>;
   readonly node: string;
+  readonly role: Role;
   readonly log: Log;
   /** Called with a bug of ours: store and cluster may disagree, so the process must end. */
   readonly onBug: (error: unknown) => void;
@@ -33,11 +37,12 @@ export class Watch {
   readonly #stopping = new Set<Promise<void>>();
   #complete = false;
   #hidesSlices = false;
+  #hasOtherRole = false;
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options;
     this.choice = new WatchChoice(options.node, () => this.#adjust());
-    for (const watched of this.choice.watches) this.#add(watched);
+    for (const watched of this.#chosen) this.#add(watched);
   }
 
   /** Begins to watch; resolves when everything has been seen once. */
@@ -56,7 +61,7 @@ export class Watch {
   /** Whether every watch of the start has been complete once. */
   get complete(): boolean {
     this.#complete ||= this.#reflectors.every(({ complete }) => complete);
-    return this.#complete;
+    return this.#complete && !this.#hasOtherRole;
   }
 
   /** Which watch is broken at the moment, and why. The agent works on with what it has. */
@@ -68,6 +73,12 @@ export class Watch {
     return `cannot watch ${broken.type.plural}: ${reason}`;
   }
 
+  /** Without an IP of eth0, only the NetworkAttachments tell which interfaces a pod gets. */
+  get #chosen(): readonly Watched[] {
+    const { watches } = this.choice;
+    return roleHas(this.#options.role, 'dropIn') ? [...watches, { kind: 'NetworkAttachment' }] : watches;
+  }
+
   get #reflectors(): readonly Reflector<KubeObject>[] {
     return [...this.#open.values()].map(({ reflector }) => reflector);
   }
@@ -75,8 +86,8 @@ export class Watch {
   /** Opens the chosen watches. Others end when all of their kind are complete, so that the store never lacks an object that both show. */
   #adjust(): void {
     const { line } = this.#options;
-    const chosen = new Set(this.choice.watches.map(idOf));
-    for (const watched of this.choice.watches) if (!this.#open.has(idOf(watched))) this.#add(watched).start();
+    const chosen = new Set(this.#chosen.map(idOf));
+    for (const watched of this.#chosen) if (!this.#open.has(idOf(watched))) this.#add(watched).start();
     const all = [...this.#open];
     const isListing = (kind: SourceKind) =>
       all.some(([id, { watched, reflector }]) => watched.kind === kind && chosen.has(id) && !reflector.complete);
@@ -122,6 +133,14 @@ export class Watch {
     const newest = this.#reflectors
       .flatMap((reflector) => (reflector.type === sources[kind].type ? (reflector.get(key) ?? []) : []))
       .reduce<KubeObject | undefined>((best, each) => (best && !isNewer(each, best) ? best : each), undefined);
+    const mismatch =
+      kind === 'NetworkConfig' && newest && roleMismatch(this.#options.role, (newest as NetworkConfig).spec);
+    if (mismatch) {
+      // The next process waits before it starts any task.
+      this.#hasOtherRole = true;
+      this.#options.onBug(new Error(mismatch.message));
+      return;
+    }
     if (newest) this.#options.line.put(kind, key, sources[kind].facts(newest as never) as Inputs[SourceKind], newest);
     // The agent creates its NodeNetwork again. Until then its last state stands, and the node stays attached.
     else if (kind === 'NodeNetwork') this.#options.onNodeNetworkMissing();

@@ -1,6 +1,7 @@
 // The CNI plugin "subnetes". The container runtime starts it once per operation. It passes standard input and the CNI_* variables to the
 // node's agent and prints the agent's answer. What an operation means is the agent's business (operator/agent/pods); the plugin itself only
 // answers VERSION, answers STATUS while the agent is being replaced, and reports an error when no agent answers.
+// beside.go has what differs when another plugin gives pods eth0.
 package main
 
 import (
@@ -16,7 +17,7 @@ import (
 )
 
 // The versions of the CNI specification that plugin and agent speak, oldest first: `cniVersions` in spec.ts.
-var versions = []string{"0.3.1", "0.4.0", "1.0.0", "1.1.0"}
+var versions = []string{"0.3.0", "0.3.1", "0.4.0", "1.0.0", "1.1.0"}
 
 const (
 	// Where the agent listens when the network configuration does not say.
@@ -100,29 +101,38 @@ func answer(command string, stdin []byte) ([]byte, int) {
 	if text(config["type"], "") == "loopback" {
 		return loopback(command, asked, config)
 	}
-	hostname, _ := os.Hostname()
-	agent := agent{socket: text(config["socket"], defaultSocket), node: text(config["node"], hostname)}
-	line, err := json.Marshal(request{
-		Command:     command,
-		ContainerID: os.Getenv("CNI_CONTAINERID"),
-		Netns:       os.Getenv("CNI_NETNS"),
-		Ifname:      os.Getenv("CNI_IFNAME"),
-		Args:        os.Getenv("CNI_ARGS"),
-		Config:      stdin,
-	})
-	if err != nil {
-		return errorOutput(asked, &failure{Code: notDecodable, Msg: err.Error()}), 1
+	if isBeside(config) {
+		return beside(command, asked, config, stdin)
 	}
+	agent, line := agentOf(config), requestLine(command, stdin)
 	var got *reply
 	if command == "STATUS" {
-		got, err = agent.status(append(line, '\n'))
+		got, err = agent.status(line)
 	} else {
-		got, err = agent.ask(command, append(line, '\n'), replyTimeout)
+		got, err = agent.ask(command, line, replyTimeout)
 	}
 	if err != nil {
 		return errorOutput(asked, err), 1
 	}
 	return got.Output, *got.ExitStatus
+}
+
+func agentOf(config map[string]json.RawMessage) agent {
+	hostname, _ := os.Hostname()
+	return agent{socket: text(config["socket"], defaultSocket), node: text(config["node"], hostname)}
+}
+
+// The request for this call, with its newline. The configuration must be valid JSON.
+func requestLine(command string, config []byte) []byte {
+	line, _ := json.Marshal(request{
+		Command:     command,
+		ContainerID: os.Getenv("CNI_CONTAINERID"),
+		Netns:       os.Getenv("CNI_NETNS"),
+		Ifname:      os.Getenv("CNI_IFNAME"),
+		Args:        os.Getenv("CNI_ARGS"),
+		Config:      config,
+	})
+	return append(line, '\n')
 }
 
 func decode(stdin []byte) (map[string]json.RawMessage, error) {

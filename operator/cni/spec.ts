@@ -5,7 +5,7 @@
  */
 
 /** The supported versions of the specification, oldest first; main.go has them too. */
-export const cniVersions = ['0.3.1', '0.4.0', '1.0.0', '1.1.0'] as const;
+export const cniVersions = ['0.3.0', '0.3.1', '0.4.0', '1.0.0', '1.1.0'] as const;
 
 /** One supported version. */
 export type CniVersion = (typeof cniVersions)[number];
@@ -91,7 +91,7 @@ export function isCniCommand(command: unknown): command is CniCommand {
 
 /** True when a version of the specification has a command. */
 export function hasCommand(version: CniVersion, command: CniCommand): boolean {
-  return cniVersions.indexOf(version) >= cniVersions.indexOf(commandsSince[command] ?? '0.3.1');
+  return cniVersions.indexOf(version) >= cniVersions.indexOf(commandsSince[command] ?? '0.3.0');
 }
 
 /**
@@ -127,7 +127,7 @@ export type AddOutput = {
  * Until 0.4.0 an address says its family in `version`; `mtu` of an interface came with 1.1.0.
  */
 export function addOutput(cniVersion: CniVersion, attachment: Attachment): AddOutput {
-  const saysFamily = cniVersion === '0.3.1' || cniVersion === '0.4.0';
+  const saysFamily = cniVersion.startsWith('0.');
   const mtu = cniVersion === '1.1.0' ? { mtu: attachment.mtu } : {};
   return {
     cniVersion,

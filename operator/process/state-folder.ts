@@ -110,7 +110,7 @@ async function readOwner(folder: string): Promise<Owner | undefined> {
   }
 }
 
-async function syncFolder(path: string): Promise<void> {
+export async function syncFolder(path: string): Promise<void> {
   const folder = await open(path, 'r');
   await folder.sync().finally(() => folder.close());
 }

@@ -16,14 +16,17 @@ export const isOurTable = (name: string): boolean => /^subnetes(-|$)/.test(name)
 /** How the names of the node's ends of a node link begin; a number follows. */
 export const linkDevicePrefixes = { port: 'vpcport', cable: 'vpclink' } as const;
 
+/** The cable's prefix beside another plugin. Calico takes the newest interface with a global address for the node's own, unless it is named cni…. */
+export const cniCablePrefix = 'cnivpc';
+
 /** Whether an interface of the node is an end of one of the agent's veth pairs: those of node links. */
-export const isLinkDevice = (name: string): boolean => /^vpc(port|link)[0-9]+$/.test(name);
+export const isLinkDevice = (name: string): boolean => /^(vpcport|vpclink|cnivpc)[0-9]+$/.test(name);
 
 /** Whether an interface is an end of a veth pair on a physical network: that of a shared NIC, that for address checks, or a routed one. */
-export const isUplinkDevice = (name: string): boolean => /^s[aor][0-9a-f]{11}$/.test(name);
+export const isUplinkDevice = (name: string): boolean => /^(s[aor]|cnir)[0-9a-f]{11}$/.test(name);
 
 /** Whether it is one of the two ends of a routed uplink. */
-export const isRoutedDevice = (name: string): boolean => /^s[pr][0-9a-f]{11}$/.test(name);
+export const isRoutedDevice = (name: string): boolean => /^(s[pr]|cnir)[0-9a-f]{11}$/.test(name);
 
 /** The handle of the agent's qdiscs. Those of other programs, such as the CNI bandwidth plugin, have other ones. */
 export const qdiscHandle = '5b4e:';

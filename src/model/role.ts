@@ -50,6 +50,8 @@ const features = {
   foreignWrites: { role: 'Primary' },
   /** The agent changes settings that the whole node shares, such as the size of the connection table. */
   nodeSettings: { role: 'Primary' },
+  /** The node's interfaces that have addresses are named cni…, so that Calico does not take one for the node's own. */
+  cniLinkNames: { role: 'Secondary' },
   /** The agent may move a NIC that has an address or a master into a bridge. */
   sharedUplinks: { role: 'Primary', instead: 'Use a NIC or a VLAN interface that has no address and no master.' },
   subnetSelection: {

@@ -18,6 +18,7 @@ import { kernelHealth } from './kernel-features.ts';
 import { mirrorsHealth } from './mirrors/health.ts';
 import { dnsCacheHealth } from './names/dns-cache.ts';
 import { probeSteeringHealth } from './node-links/probe-steering.ts';
+import { dropInHealth } from './pods/beside.ts';
 import { chainedPluginsHealth } from './pods/chained-plugins.ts';
 import { podMtuHealth } from './pods/outdated-mtu.ts';
 import { providerNetworksHealth } from './provider-networks.ts';
@@ -44,6 +45,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   probeSteeringHealth,
   sharedLimitsHealth,
   chainedPluginsHealth,
+  dropInHealth,
   podMtuHealth,
   attachmentsHealth,
   kernelHealth,

@@ -2,6 +2,7 @@
 
 import { type KernelObject, type WantedKernel, withoutIPv6 } from '../kernel/objects.ts';
 import { wireGuardNote } from '../kernel/wireguard.ts';
+import { hasFeature, type RoleFeature } from '../model/role.ts';
 import { type Finding, remark } from '../model/verdict.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
@@ -44,6 +45,8 @@ export interface KernelFeature {
     world: World<AgentInputs>,
     node: string,
   ) => readonly KernelObject[] | ReadonlyMap<string, readonly KernelObject[]> | undefined;
+  /** In a role that lacks this, the feature has no objects. */
+  readonly needs?: RoleFeature;
   /** Whether a report of its own shows its failures. Otherwise they make the NodeNetwork's condition Ready false. */
   readonly reportsItself?: true;
   /** Present if the node stays Ready after a failure: returns the sentence for the message of that condition. */
@@ -55,20 +58,20 @@ export interface KernelFeature {
 /** All of them. Of two that want one object in different ways, the first one wins. */
 export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'egress', kernel: egressKernel },
-  { name: 'services', kernel: servicesKernel },
-  { name: 'reply-paths', kernel: replyPathsKernel, note: String },
-  { name: 'unserved-addresses', kernel: unservedAddressesKernel, note: String },
+  { name: 'services', kernel: servicesKernel, needs: 'serviceProxy' },
+  { name: 'reply-paths', kernel: replyPathsKernel, needs: 'serviceProxy', note: String },
+  { name: 'unserved-addresses', kernel: unservedAddressesKernel, needs: 'serviceProxy', note: String },
   { name: 'tunnels', kernel: tunnelsKernel, isLocal: true },
   { name: 'attachments', kernel: attachmentsKernel },
   { name: 'node-links', kernel: nodeLinksKernel },
   { name: 'fallback-route', kernel: fallbackKernel },
   { name: hybridOwner, kernel: hybridKernel },
   { name: 'firewall', kernel: firewallKernel, reportsItself: true },
-  { name: 'kube-proxy', kernel: kubeProxyKernel },
+  { name: 'kube-proxy', kernel: kubeProxyKernel, needs: 'serviceProxy' },
   // Pods work without these two: the log and the metric of failures show them.
   { name: 'conntrack', kernel: conntrackKernel, reportsItself: true },
   { name: 'untracked-tunnels', kernel: untrackedTunnelsKernel, reportsItself: true },
-  { name: 'shared-limits', kernel: sharedLimitsKernel, note: String, isLocal: true },
+  { name: 'shared-limits', kernel: sharedLimitsKernel, needs: 'nodeSettings', note: String, isLocal: true },
   { name: 'arp-answers', kernel: arpAnswersKernel, note: String, isLocal: true },
   { name: 'probes', kernel: probesKernel, reportsItself: true },
   { name: 'mirrors', kernel: mirrorsKernel, reportsItself: true },
@@ -96,7 +99,8 @@ export type OwnedObjects = WantedKernel['owners'];
 export const kernelOfFeature: Derivation<AgentInputs, OwnedObjects | undefined, [node: string, feature: string]> = {
   name: 'kernelOfFeature',
   compute(world, node, name) {
-    const objects = kernelFeatures.find((feature) => feature.name === name)?.kernel(world, node);
+    const feature = kernelFeatures.find((each) => each.name === name);
+    const objects = feature?.needs && !hasFeature(world, feature.needs) ? [] : feature?.kernel(world, node);
     if (!objects) return undefined;
     const owned: OwnedObjects =
       'get' in objects

@@ -4,10 +4,11 @@
  */
 
 import { ipOfPod } from '../model/addressing/pod-ip.ts';
+import { hasFeature } from '../model/role.ts';
 import { byService } from '../model/service-shards.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { configOf } from '../topology/addressing/join-network.ts';
-import { interfacesOfPod } from '../topology/attachments/attachments.ts';
+import { attachmentsFor, interfacesOfPod } from '../topology/attachments/attachments.ts';
 import { isLabelled, isPlain } from '../topology/services/balanced-by-ovn.ts';
 import type { AgentInputs } from './facts.ts';
 import { isChosenByOvn } from './services/service-on-node.ts';
@@ -50,7 +51,10 @@ function needOfPod(world: World<AgentInputs>, key: string): NamespaceNeed | unde
   const pod = world.get('Pod', key);
   if (!pod || pod.hostNetwork || pod.terminal) return undefined;
   const isMade = (name?: string) => world.get('IP', ipOfPod(world, pod.meta, name) ?? '')?.made === true;
-  if (isMade() && interfacesOfPod(world, pod)?.every((name) => isMade(name))) return undefined;
+  const isComplete = hasFeature(world, 'mainInterface')
+    ? isMade() && interfacesOfPod(world, pod)?.every((name) => isMade(name))
+    : attachmentsFor(world, pod).every(({ spec }) => isMade(spec.interface));
+  if (isComplete) return undefined;
   const isMachine = pod.virtualMachine !== undefined;
   const isLikely = isMachine || pod.statefulSet !== undefined || ipOfPod(world, pod.meta) !== undefined;
   return { object: `Pod/${key}`, namespace: pod.meta.namespace, isMachine, isLikely };

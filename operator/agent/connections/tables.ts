@@ -7,9 +7,13 @@ import { settleEach } from '../host/retrigger.ts';
 /** Room for about a million entries. */
 const maxBytes = 256 * 1024 * 1024;
 
-/** The kernel's entries that match a filter of conntrack(8). Without `-f` it lists both families. */
-export async function kernelConnections(filter: readonly string[]): Promise<Iterable<Connection>> {
-  return parseConnections(await runCommand('conntrack', ['-L', ...filter], { maxBytes }));
+/** The kernel's entries that match a filter of conntrack(8). Without `-f` it lists both families. @param enter the command that enters another network namespace */
+export async function kernelConnections(
+  filter: readonly string[],
+  enter: readonly string[] = [],
+): Promise<Iterable<Connection>> {
+  const [program = '', ...args] = [...enter, 'conntrack', '-L', ...filter];
+  return parseConnections(await runCommand(program, args, { maxBytes }));
 }
 
 /** The entries of a datapath, in one zone or in all. */

@@ -11,10 +11,14 @@
  */
 
 import type { IpCommand } from '../../../src/kernel/batch.ts';
+import type { RouteJson } from '../../../src/kernel/listings.ts';
 import { interfaceTables } from '../../../src/kernel/marks.ts';
+import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import { formatAddress } from '../../../src/net/address.ts';
 import { formatCidr, parseCidr } from '../../../src/net/cidr.ts';
+import { asNetwork } from '../../../src/net/text.ts';
 import type { LinkAddress, PodRoute } from '../../../src/node/pods/pod-assignment.ts';
+import { equal } from '../../../src/store/equal.ts';
 import { runCommand } from '../host/command.ts';
 import { reachable } from '../host/pod-netns.ts';
 import { runBatch } from '../kernel/drivers/ip.ts';
@@ -36,11 +40,11 @@ const isOf = (family: Family, text: string): boolean => text.includes(':') === (
 
 /**
  * Sets the routes and rules of an interface that a connected pod gets on request.
- * @param main eth0, if it is ours: the first additional interface brings a table for it, too
+ * @param main eth0, if it is ours: the first additional interface brings a table for it, too. foreign-routes.ts has the table of a `foreign` one.
  */
 export async function routeAnother(
   netns: string,
-  main: RoutedInterface | undefined,
+  main: RoutedInterface | 'foreign' | undefined,
   added: RoutedInterface,
   signal?: AbortSignal,
 ): Promise<void> {
@@ -53,10 +57,31 @@ export async function routeAnother(
     if (old.length > 0) await runBatch(old.map(deletionOf), options);
     const tables = rules.filter((rule) => choosesTable(rule) && !old.includes(rule)).map(({ priority }) => priority);
     const index = Math.max(priorities.first - 1, ...tables) + 1 - priorities.first;
-    if (index === 0 && main) await routeInterfaces(netns, [main, added], signal, [family]);
-    else await runBatch(commandsOf(added, index, family), options);
+    if (index === 0 && main)
+      await routeInterfaces(netns, main === 'foreign' ? [added] : [main, added], signal, [family]);
+    else await runBatch(commandsOf(added, index, family, await takenByOthers(netns, added, rules, family)), options);
   }
 }
+
+/** The destinations that the main table leads through our other additional interfaces. */
+async function takenByOthers(
+  netns: string,
+  added: RoutedInterface,
+  rules: readonly RuleJson[],
+  family: Family,
+): Promise<readonly string[]> {
+  if (added.routes.length === 0) return [];
+  const option = family === 'ipv6' ? '-6' : '-4';
+  const text = await runCommand('nsenter', [`--net=${reachable(netns)}`, 'ip', option, '-j', 'route', 'show']);
+  return (JSON.parse(text.trim() || '[]') as readonly RouteJson[])
+    .filter(
+      ({ dev = '', gateway }) => gateway && dev !== mainInterface && dev !== added.ifname && tableRuleOf(dev, rules),
+    )
+    .map(({ dst = 'default' }) => (dst === 'default' ? everywhere[family] : asNetwork(dst)));
+}
+
+const destinationsOf = (interfaces: readonly RoutedInterface[]): readonly string[] =>
+  interfaces.flatMap(({ routes }) => routes.map(({ destination }) => destination));
 
 /** Whether a rule chooses the table of an interface: its priority is the table's number. */
 const choosesTable = ({ priority }: RuleJson): boolean =>
@@ -108,7 +133,7 @@ export async function routeInterfaces(
     const commands: readonly IpCommand[] = [
       // Of an earlier try.
       ...present.filter(isForInterface).map(deletionOf),
-      ...routed.flatMap((each, index) => commandsOf(each, index, family)),
+      ...routed.flatMap((each, index) => commandsOf(each, index, family, destinationsOf(routed.slice(0, index)))),
       ...(has(priorities.local) ? [] : [local('add', priorities.local)]),
       ...(has(priorities.kernel) ? [local('delete', priorities.kernel)] : []),
     ];
@@ -116,7 +141,13 @@ export async function routeInterfaces(
   }
 }
 
-function commandsOf({ ifname, addresses, routes }: RoutedInterface, index: number, family: Family): IpCommand[] {
+/** @param taken destinations that an earlier interface keeps in the main table */
+function commandsOf(
+  { ifname, addresses, routes }: RoutedInterface,
+  index: number,
+  family: Family,
+  taken: readonly string[],
+): IpCommand[] {
   const { cidr, gateway } = addresses.find((each) => isOf(family, each.cidr))!;
   const number = String(priorities.first + index);
   const network = parseCidr(cidr)!;
@@ -152,6 +183,6 @@ function commandsOf({ ifname, addresses, routes }: RoutedInterface, index: numbe
     ['rule', 'add', 'iif', ifname, 'lookup', 'local', 'pref', priorities.arriving],
     ['rule', 'add', 'from', address, 'lookup', number, 'pref', number],
     ['rule', 'add', 'oif', ifname, 'lookup', number, 'pref', number],
-    ...wanted,
+    ...wanted.filter(([, , destination = '']) => !taken.some((each) => equal(parseCidr(each), parseCidr(destination)))),
   ];
 }

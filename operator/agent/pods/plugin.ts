@@ -2,13 +2,16 @@
  * Copies the CNI plugin to the folder where the node's container runtime looks for it. The runtime may be running the old one, so the new file is
  * written beside it and renamed.
  */
-import { randomBytes } from 'node:crypto';
 import { existsSync, lstatSync } from 'node:fs';
-import { chmod, copyFile, lstat, mkdir, readFile, rename, rm } from 'node:fs/promises';
+import { chmod, lstat, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { removeFile, replaceFile } from '../host/replace-file.ts';
 
 /** Name of the plugin: the `type` in the network configuration. */
 export const pluginName = 'subnetes';
+
+/** A file beside the plugin, which tells it that another plugin gives pods eth0 (operator/cni/beside.go). */
+export const roleFileName = '.subnetes-secondary';
 
 /**
  * containerd calls this plugin for each pod, and k3s, RKE2 and k0s leave it to the network to bring it. Ours answers under this name too.
@@ -34,10 +37,15 @@ const debianFolder = '/proc/1/root/usr/lib/cni';
  */
 export async function installPlugin(source: string, folder: string, debian = debianFolder): Promise<boolean> {
   let written = false;
+  await rm(join(folder, roleFileName), { force: true });
   for (const each of foldersOf(folder, debian))
     for (const name of await ownNames(each)) written = (await copyPlugin(source, each, name)) || written;
   return written;
 }
+
+/** Installs only the plugin itself: `loopback` is the business of the cluster's primary plugin. */
+export const installBeside = (source: string, folder: string): Promise<boolean> =>
+  copyPlugin(source, folder, pluginName);
 
 /** The files that {@link installPlugin} would create. A link counts as a file, wherever it leads. */
 export const missingPlugins = (folder: string): readonly string[] =>
@@ -48,7 +56,7 @@ export const missingPlugins = (folder: string): readonly string[] =>
 /** Removes what {@link installPlugin} wrote. */
 export async function removePlugin(folder: string, debian = debianFolder): Promise<void> {
   for (const each of foldersOf(folder, debian))
-    for (const name of await ownNames(each)) await rm(join(each, name), { force: true });
+    for (const name of [...(await ownNames(each)), roleFileName]) await removeFile(join(each, name));
 }
 
 /** Both may be the same folder. Process 1 may forbid to look into its folders; then the plugin never gets there. */
@@ -70,15 +78,6 @@ async function copyPlugin(source: string, folder: string, name: string): Promise
     await chmod(place, 0o755);
     return false;
   }
-  await mkdir(folder, { recursive: true });
-  // Runtimes ignore this name: no configuration names a plugin with a leading dot.
-  const temporary = join(folder, `.${name}.${randomBytes(6).toString('hex')}`);
-  try {
-    await copyFile(source, temporary);
-    await chmod(temporary, 0o755);
-    await rename(temporary, place);
-  } finally {
-    await rm(temporary, { force: true });
-  }
+  await replaceFile(place, wanted, 0o755);
   return true;
 }

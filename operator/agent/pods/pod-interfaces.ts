@@ -4,6 +4,7 @@ import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import type { Assigned, PodRoute } from '../../../src/node/pods/pod-assignment.ts';
 import { type Assignments, type AwaitOptions, awaitAssignment } from './await-assignment.ts';
 import type { AddRequest } from './cni-request.ts';
+import { keepForeignRoutes } from './foreign-routes.ts';
 import { routeAnother, routeInterfaces } from './interface-routes.ts';
 import { createPodLink, type Datapath } from './pod-link.ts';
 import { type Sandbox, sandboxOf } from './sandbox.ts';
@@ -44,6 +45,7 @@ export async function awaitInterfaces(
  * Creates the links of all interfaces, and the pod's routes.
  * @param root the node's own files
  * @param main eth0, if the pod has it already
+ * @param foreign if eth0 is another plugin's, the networks that stay there
  */
 export async function connectInterfaces(
   interfaces: readonly PodInterface[],
@@ -51,6 +53,7 @@ export async function connectInterfaces(
   signal: AbortSignal,
   root?: string,
   main?: Sandbox,
+  foreign?: readonly string[],
 ): Promise<void> {
   // One after the other: of two routes to equal ranges, the kernel prefers the older.
   for (const { request, sandbox, device } of interfaces) {
@@ -68,6 +71,8 @@ export async function connectInterfaces(
     .filter(({ sandbox }) => sandbox.vhostSocket === undefined)
     .map(({ sandbox: { ifname, addresses }, routes }) => ({ ifname, addresses, routes }));
   const { netns, ifname } = first.sandbox;
-  if (ifname !== mainInterface) await routeAnother(netns, main && { ...main, routes: [] }, routed[0]!, signal);
+  if (foreign) await keepForeignRoutes(netns, routed[0]!, foreign, signal);
+  if (ifname !== mainInterface)
+    await routeAnother(netns, foreign ? 'foreign' : main && { ...main, routes: [] }, routed[0]!, signal);
   else if (routed.length > 1) await routeInterfaces(netns, routed, signal);
 }

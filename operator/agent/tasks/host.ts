@@ -1,6 +1,7 @@
 /** Tasks around the node itself: its addresses and routes, and its programs of Open vSwitch and OVN. */
 import { dirname } from 'node:path';
 import { isLinkDevice } from '../../../src/kernel/marks.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import { nodeAttachments } from '../../../src/node/attachments/node-attachments.ts';
 import { integrationBridge } from '../../../src/node/ownership.ts';
 import { databaseLinks } from '../host/database-link.ts';
@@ -10,8 +11,11 @@ import { conntrackMetrics } from '../host/metrics.ts';
 import { SwitchStart } from '../host/switch-start.ts';
 import type { Core, Task } from '../task.ts';
 
+/** The node's end of a pod's link, as the reference plugins, Calico and Cilium name it. */
+const foreignPodLink = /\b(veth|cali|lxc)[0-9a-f]{8,}\b/;
+
 /** Has the node's facts read again when they may have changed. */
-export function hostWatch({ options: { registry }, node, followed, host }: Core): Task {
+export function hostWatch({ options: { registry }, node, store, followed, host }: Core): Task {
   if (registry) conntrackMetrics(registry);
   followed.add(
     'attachments',
@@ -22,6 +26,7 @@ export function hostWatch({ options: { registry }, node, followed, host }: Core)
     linkChanged(line) {
       // Links of pods change often, and are no addresses of the node.
       const isOurs = line.split(/[\s:@]+/).some((word) => isLinkDevice(word) || isHostInterfaceName(word));
+      if (foreignPodLink.test(line) && !hasFeature(store.world, 'mainInterface')) return;
       const isOtherTable = line.startsWith('[ROUTE]') && line.includes(' table ');
       if (!isOurs && !isOtherTable && !line.startsWith('[RULE]')) host.look();
     },

@@ -12,6 +12,7 @@ import { dropCounts, flowReports } from './flows.ts';
 import { gateways } from './gateways.ts';
 import { guestArrivals } from './guest-arrivals.ts';
 import { hostWatch, ovnPrograms } from './host.ts';
+import { staleLinkFlows } from './link-flows.ts';
 import { migratingConnections } from './migrating-connections.ts';
 import { neighbourTables } from './neighbour-tables.ts';
 import { outsideBytes } from './outside-bytes.ts';
@@ -45,6 +46,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   staleConnectionAttempts,
   divertedConnections,
   staleMasquerading,
+  staleLinkFlows,
   untranslatedPodFlows,
   bgp,
   domainNames,

@@ -38,6 +38,7 @@ export class NodeKernel {
   readonly #ports: PortRepair;
   readonly #kubelet: KubeletWatch;
   readonly #listeners: ((object: KernelObject | undefined) => void)[] = [];
+  readonly #earlyListeners: ((object: KernelObject) => void)[] = [];
 
   constructor(options: NodeKernelOptions) {
     this.#options = options;
@@ -49,7 +50,10 @@ export class NodeKernel {
     });
     this.reconciler = new KernelReconciler({
       onFacts: facts('Kernel'),
-      onChanging: (object) => object.kind === 'Veth' && ports.replace(object.peer),
+      onChanging: (object) => {
+        if (object.kind === 'Veth') ports.replace(object.peer);
+        for (const listener of this.#earlyListeners) listener(object);
+      },
       onChanged: (object) => {
         for (const listener of this.#listeners) listener(object);
       },
@@ -61,6 +65,11 @@ export class NodeKernel {
       onFacts: (kubelet) => facts('Kubelet')(local, kubelet),
     });
     this.#follow();
+  }
+
+  /** Calls a function before an object of the kernel is created or changed. */
+  onChanging(listener: (object: KernelObject) => void): void {
+    this.#earlyListeners.push(listener);
   }
 
   /** Calls a function after each change of the kernel, with its object unless it removed a leftover. */

@@ -1,16 +1,19 @@
 /** Serves the container runtime: installs the CNI plugin and its configuration, and answers its requests. */
 import { dirname, join } from 'node:path';
 import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
+import { hasFeature, roleHas, roleIn } from '../../../src/model/role.ts';
 import { podFlows } from '../../../src/node/egress/node-egress.ts';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
 import { local } from '../../../src/node/facts.ts';
 import { switchedDatapath } from '../../../src/node/host/dpdk.ts';
 import { vpcOfPod } from '../../../src/node/node-links/node-links.ts';
+import { clusterDestinations } from '../../../src/node/pods/beside.ts';
 import { sandboxKey } from '../../../src/node/pods/sandbox.ts';
-import { isMigrationTarget, mayBeKnownOtherwise } from '../../../src/node/pods/sandbox-ip.ts';
+import { ipOfSandbox, isMigrationTarget, mayBeKnownOtherwise } from '../../../src/node/pods/sandbox-ip.ts';
 import { lacksTbf } from '../../../src/node/qos/ceilings.ts';
 import { addressCheckPorts } from '../../../src/node/uplinks/address-checks.ts';
 import { CniError, cniCodes } from '../../cni/spec.ts';
+import { ADD_LIMIT_MS } from '../beside/chained-sandboxes.ts';
 import { Retrigger } from '../host/retrigger.ts';
 import { StoreAssignments } from '../pods/assignments.ts';
 import { CniConfiguration } from '../pods/cni-configuration.ts';
@@ -27,11 +30,12 @@ import { Served } from '../pods/served.ts';
 import { vhostFolder } from '../pods/vhost-user.ts';
 import type { Core, Task } from '../task.ts';
 import { AddressChecks, ownerOfAddress } from '../uplinks/address-checks.ts';
+import { chainedPlugin } from './chained-plugin.ts';
 
 /** The task. */
 export function pods(core: Core): Task {
   const { options, node, client, store, ports, host, readiness, log } = core;
-  const { cniSocket: socket, cniConfDirectory: folder, plugin, nodeRoot, registry } = options;
+  const { cniSocket: socket, nodeRoot, registry } = options;
   const assignments = new StoreAssignments({
     node,
     store,
@@ -42,61 +46,87 @@ export function pods(core: Core): Task {
   const checks = addressChecks(core);
   const served = new Served(socket);
   const links = new LinkRepair(() => ports.list().filter((each) => !isMigrationTarget(store.world, each)), log);
-  let server: CniServer | undefined;
-  const listenAgain = async () => server?.listenAgain();
-  const onChain = (chain: Chain): void => core.facts('CniChain')(local, chain);
-  const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, onChain, log });
+  const isChained = roleHas(roleIn(options), 'dropIn');
   const refit = refitting(core);
   const observeAdd = registry && addMetrics(registry);
   if (registry) sandboxMetrics(registry, () => ports.list().length);
-  const sandboxes = () =>
-    new PodSandboxes({
-      node,
-      ports,
-      assignments,
-      // A node can switch to DPDK and back while the agent runs.
-      get datapath() {
-        return host.facts.datapath;
-      },
-      nodeRoot,
-      vhostUser: {
-        folder: join(dirname(socket), vhostFolder),
-        isSupported: () =>
-          host.facts.datapath === 'Userspace' && store.world.get('OpenVSwitch', local)?.vhostUser === true,
-      },
-      prepare: (sandbox) => prepare(core, sandbox),
-      runsMachine: ({ namespace, name }) =>
-        store.world.get('Pod', `${namespace}/${name}`)?.virtualMachine !== undefined,
-      findOwner: (sandbox, signal) => ownerOfAddress(store.world, checks, sandbox, signal),
-      flowsOf: (sandbox) => podFlows(store.world, node, sandbox),
-      isMigrationTarget: (sandbox) => isMigrationTarget(store.world, sandbox),
-      unready: () => readiness.cannotAttach,
-      hasServed: () => served.known,
-      obstacle: (pod, ifname) => readiness.withoutRecentNews ?? assignments.obstacle(pod, ifname),
-      observeAdd: (times) => {
-        log.debug('an interface was attached', { ...times });
-        observeAdd?.(times);
-      },
-      log,
-    });
+  const sandboxes = new PodSandboxes({
+    node,
+    ports,
+    assignments,
+    // A node can switch to DPDK and back while the agent runs.
+    get datapath() {
+      return host.facts.datapath;
+    },
+    nodeRoot,
+    vhostUser: {
+      folder: join(dirname(socket), vhostFolder),
+      isSupported: () =>
+        host.facts.datapath === 'Userspace' && store.world.get('OpenVSwitch', local)?.vhostUser === true,
+    },
+    prepare: (sandbox) => prepare(core, sandbox),
+    runsMachine: ({ namespace, name }) => store.world.get('Pod', `${namespace}/${name}`)?.virtualMachine !== undefined,
+    findOwner: (sandbox, signal) => ownerOfAddress(store.world, checks, sandbox, signal),
+    flowsOf: (sandbox) => podFlows(store.world, node, sandbox),
+    isMigrationTarget: (sandbox) => isMigrationTarget(store.world, sandbox),
+    unready: () => readiness.cannotAttach,
+    // A request for an unknown interface is refused after five times `unservedAfterMs`, which must be within the limit.
+    ...(isChained && {
+      addTimeoutMs: ADD_LIMIT_MS,
+      unservedAfterMs: ADD_LIMIT_MS / 6,
+      clusterDestinations: () => clusterDestinations(store.world),
+    }),
+    hasServed: () => served.known,
+    obstacle: (pod, ifname) => readiness.withoutRecentNews ?? assignments.obstacle(pod, ifname),
+    observeAdd: (times) => {
+      log.debug('an interface was attached', { ...times });
+      observeAdd?.(times);
+    },
+    log,
+  });
+  const runtime = isChained ? chainedPlugin(core, sandboxes, assignments) : primaryPlugin(core, sandboxes, served);
   return {
+    start: () => runtime.start?.(),
     async recall() {
       // Links that an earlier version created have no shield.
       for (const { hostInterface } of ports.list()) await shieldLink(hostInterface);
-      const listening = new CniServer({ path: socket, sandboxes: sandboxes(), log });
-      await listening.listen();
-      server = listening;
+      await runtime.recall?.();
     },
     async run() {
       await releaseOrphans(ports, await hostInterfaces(), log);
       links.receive('');
+      await runtime.run?.();
     },
-    linkChanged: (line) => links.receive(line),
+    linkChanged(line) {
+      links.receive(line);
+      runtime.linkChanged?.(line);
+    },
     storeChanged() {
       assignments.changed();
+      runtime.storeChanged?.();
+    },
+    stop: () => Promise.all([runtime.stop?.(), checks.stop(), links.stop(), refit.stop()]),
+  };
+}
+
+/** The socket and the CNI configuration of the cluster's primary plugin. */
+function primaryPlugin(core: Core, sandboxes: PodSandboxes, served: Served): Task {
+  const { options, readiness, log } = core;
+  const { cniSocket: socket, cniConfDirectory: folder, plugin } = options;
+  let server: CniServer | undefined;
+  const listenAgain = async () => server?.listenAgain();
+  const onChain = (chain: Chain): void => core.facts('CniChain')(local, chain);
+  const configuration = new CniConfiguration({ folder, socket, plugin, served, listenAgain, onChain, log });
+  return {
+    async recall() {
+      const listening = new CniServer({ path: socket, sandboxes, log });
+      await listening.listen();
+      server = listening;
+    },
+    storeChanged() {
       if (readiness.canServe) configuration.offer();
     },
-    stop: () => Promise.all([server?.close(), checks.stop(), configuration.stop(), links.stop(), refit.stop()]),
+    stop: () => Promise.all([server?.close(), configuration.stop()]),
   };
 }
 
@@ -154,4 +184,8 @@ async function prepare({ store, ports, kernel, host }: Core, sandbox: Sandbox): 
   if (isRouted || mayBeKnownOtherwise(store.world, sandbox)) await announce(sandbox);
   // Once for all interfaces of a pod: the CNI plugin does not wait for longer.
   if (sandbox.ifname === mainInterface) await kernel.routers.ready(vpcOfPod(store.world, sandbox.pod));
+  else if (!hasFeature(store.world, 'mainInterface')) {
+    const subnet = store.world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '';
+    await kernel.routers.ready(store.world.get('Subnet', subnet)?.spec.vpc ?? '', ADD_LIMIT_MS / 4);
+  }
 }

@@ -71,10 +71,10 @@ export class RouterChecks {
   }
 
   /** Resolves when the node link of a Vpc works, or when it has none. After half a minute it resolves anyway: a pod without cluster DNS is better than no pod. */
-  async ready(vpc: string): Promise<void> {
+  async ready(vpc: string, limitMs: number = times.pod): Promise<void> {
     const isReady = () => this.#isStopped || this.#linkOf(vpc)?.hasAnswered !== false;
     if (isReady()) return;
-    await this.#waiters.until(isReady, AbortSignal.timeout(times.pod)).catch(() => {
+    await this.#waiters.until(isReady, AbortSignal.timeout(limitMs)).catch(() => {
       this.#options.log.warn('a pod starts without the Services of other Vpcs: the node link does not work yet', {
         vpc,
       });

@@ -1,5 +1,6 @@
 /** What the node does for Services beside its nftables table. */
 
+import { roleHas, roleIn } from '../../../src/model/role.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { internalClients } from '../../../src/node/connections/internal-clients.ts';
 import { healthCheckRelief } from '../../../src/node/health/relief.ts';
@@ -15,7 +16,15 @@ import { ServiceProxy } from '../services/service-proxy.ts';
 import type { Core, Task } from '../task.ts';
 
 /** The task. */
-export function services({ node, store, followed, kernel, log }: Core): Task {
+export function services({ options, node, store, followed, kernel, log }: Core): Task {
+  const removed = new RemovedEndpoints((match) => flushConnections(datapathOf(store.world), match), log);
+  followed.add(
+    'UDP endpoints',
+    (world) => world.derive(udpEndpoints, ''),
+    (all) => removed.want(all),
+  );
+  // The health port and the node's own flows belong to the other Service proxy.
+  if (!roleHas(roleIn(options), 'serviceProxy')) return { stop: () => removed.stop() };
   const isRelieved = (policy: 'Cluster' | 'Local'): boolean =>
     store.world.derive(healthCheckRelief, node, policy).state === 'found';
   const proxy = new ServiceProxy({
@@ -25,16 +34,10 @@ export function services({ node, store, followed, kernel, log }: Core): Task {
     isExternal: (client) => !isInRanges(store.world.derive(internalClients, node), client),
     log,
   });
-  const removed = new RemovedEndpoints((match) => flushConnections(datapathOf(store.world), match), log);
   followed.add(
     'Services',
     (world) => world.derive(nodeServices, node),
     (all) => proxy.want(all),
-  );
-  followed.add(
-    'UDP endpoints',
-    (world) => world.derive(udpEndpoints, ''),
-    (all) => removed.want(all),
   );
   kernel.onChanged((object) => object?.kind === 'Table' && object.name === servicesTable && proxy.tableWritten());
   return { start: () => proxy.start(), stop: () => Promise.all([proxy.stop(), removed.stop()]) };

@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import { type Connection, kernelSelector, switchSelector } from '../../../src/kernel/connections.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import { entriesOf } from '../../../src/model/service-shards.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { hostPort } from '../../../src/net/text.ts';
@@ -72,7 +73,7 @@ export function staleMasquerading({ options, node, store, followed, log }: Core)
 export function divertedConnections({ node, store, followed, log }: Core): Task {
   const sweeps = new Sweeps<'routes'>(async (_changes, signal) => {
     const diverted = divertedReplies(store.world);
-    if (diverted.size === 0) return 'nothing';
+    if (diverted.size === 0 || !hasFeature(store.world, 'serviceProxy')) return 'nothing';
     const internal = store.world.derive(internalClients, node);
     const stale: (readonly string[])[] = [];
     for (const connection of await kernelConnections(['--zone', '0']))
@@ -156,7 +157,8 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
       const stuck: Connection[] = [];
       for (const connection of connections) {
         const { isConnecting, original, reply } = connection;
-        if (!isConnecting) continue;
+        // Zone 0 has the connections of the node's Service proxy.
+        if (!isConnecting || (connection.zone === 0 && !hasFeature(store.world, 'serviceProxy'))) continue;
         const endpoint = hostPort(reply.source, reply.sourcePort);
         if (endpoint === hostPort(original.destination, original.port)) continue;
         if (!removed.has(endpoint) && !removed.has(anyEndpoint)) continue;

@@ -1,4 +1,6 @@
 /** Moves the NICs of ProviderNetworks into their bridges, and back. */
+
+import { roleIn } from '../../../src/model/role.ts';
 import { local } from '../../../src/node/facts.ts';
 import { tunnelAddressOf } from '../../../src/node/host/chassis.ts';
 import { sandboxKey } from '../../../src/node/pods/sandbox.ts';
@@ -8,10 +10,11 @@ import type { Core, Task } from '../task.ts';
 import { Uplinks } from '../uplinks/uplinks.ts';
 
 /** The task. */
-export function uplinks({ node, store, facts, followed, database, ports, host, kernel, log }: Core): Task {
+export function uplinks({ options, node, store, facts, followed, database, ports, host, kernel, log }: Core): Task {
   const rows = new UplinkRows(database.client);
   const all = new Uplinks({
     rows,
+    role: roleIn(options),
     foreignMappings: () => store.world.get('OpenVSwitch', local)?.foreignMappings ?? [],
     // Those in use now, and those that will be.
     tunnelAddresses: () =>

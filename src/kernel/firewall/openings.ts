@@ -4,7 +4,7 @@
  * They only take the place of a chain's default: its policy, or a rule that denies whatever is left. They stand behind the rules that deny
  * certain traffic, so those stay in effect for pods too.
  */
-import { isRoutedDevice, linkDevicePrefixes } from '../marks.ts';
+import { cniCablePrefix, isRoutedDevice, linkDevicePrefixes } from '../marks.ts';
 import {
   type BaseChain,
   canDeny,
@@ -39,10 +39,13 @@ const masqueradeMark = 0x4000;
 /** Whether a rule is one of ours. */
 export const isOurs = ({ comment }: Rule): boolean => comment?.startsWith(prefix) ?? false;
 
+/** The node links beside another plugin. In a list of interfaces, it also says that the node's Services are not ours. */
+export const cniCables = `${cniCablePrefix}*`;
+
 /** The node's interfaces to pods, given those into Vpcs. */
 export const devicesOf = (interfaces: readonly string[]): readonly string[] => [
   ...interfaces,
-  `${linkDevicePrefixes.cable}*`,
+  ...(interfaces.includes(cniCables) ? [] : [`${linkDevicePrefixes.cable}*`]),
 ];
 
 /** What pods and Services need of a hook. New connections from outside to pods' own addresses are left to the administrator. */
@@ -67,11 +70,15 @@ function vpcOpenings(hook: Hook, interfaces: readonly string[]): readonly Openin
   const from = devices.map((iif): Opening => ({ comment: `${prefix}from ${iif}`, iif }));
   if (hook === 'input') return from;
   if (hook === 'output') return devices.map((oif) => ({ comment: `${prefix}to ${oif}`, oif }));
-  return [
+  const outgoing = [
     ...from,
     ...devices.map(
       (oif): Opening => ({ comment: `${prefix}replies to ${oif}`, oif, states: ['established', 'related'] }),
     ),
+  ];
+  if (interfaces.includes(cniCables)) return outgoing;
+  return [
+    ...outgoing,
     ...devices.map((oif): Opening => ({ comment: `${prefix}Services behind ${oif}`, oif, statuses: ['dnat'] })),
     // Endpoints outside of the Vpcs. Only the first packet has the mark, and the kernel confirms a connection when that one has passed.
     { comment: `${prefix}new connections to Services`, statuses: ['dnat'], mark: masqueradeMark },

@@ -92,6 +92,7 @@ export interface CoreObject {
       readonly state?: { readonly terminated?: object };
     }[];
     readonly daemonEndpoints?: object;
+    readonly nodeInfo?: { readonly containerRuntimeVersion?: string };
     readonly allocatable?: Readonly<Record<string, string>>;
     readonly addresses?: readonly { readonly type: string; readonly address: string }[];
     readonly conditions?: readonly { readonly type: string; readonly status: string; readonly reason?: string }[];

@@ -43,6 +43,9 @@ export function trimmed(object: KubeObject): KubeObject {
       phase: status?.phase,
       addresses: status?.addresses,
       daemonEndpoints: status?.daemonEndpoints,
+      ...(status?.nodeInfo?.containerRuntimeVersion && {
+        nodeInfo: { containerRuntimeVersion: status.nodeInfo.containerRuntimeVersion },
+      }),
       ...(hugePages.length > 0 ? { allocatable: Object.fromEntries(hugePages) } : {}),
       conditions: status?.conditions?.filter(({ type, reason }) => type === 'Ready' || reason === agentAwayReason),
       ...(podIP ? { podIP } : {}),

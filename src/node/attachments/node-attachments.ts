@@ -5,6 +5,7 @@ import type { HostNetwork } from '../../model/addressing/host-networks.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, formatCidr, overlaps, parseCidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -123,7 +124,8 @@ function networkOf(cidr: string): string {
 }
 
 const shallHaveSome = (world: World<Inputs>): boolean =>
-  world.derive(attachedVpcs, '').length > 0 || configOf(world)?.defaultsCreated === false;
+  world.derive(attachedVpcs, '').length > 0 ||
+  (hasFeature(world, 'defaultNetwork') && configOf(world)?.defaultsCreated === false);
 
 function serviceCidrs(world: World<Inputs>): readonly string[] {
   return configOf(world)?.spec.serviceCidrs ?? [];

@@ -5,6 +5,7 @@
 
 import type { KernelObject } from '../../kernel/objects.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { throughTunnels } from '../../topology/encryption/state.ts';
 import type { AgentInputs } from '../facts.ts';
@@ -19,7 +20,9 @@ export function podRoutesKernel(world: World<AgentInputs>): ReadonlyMap<string, 
       if (routes.length === 0) return [];
       const { containerId, ifname: device, netns, hostInterface, virtualFunction } = world.get('Sandbox', key)!;
       const inMainTable =
-        device === mainInterface || !keys.some((other) => other !== key && other.startsWith(`${containerId}/`));
+        device === mainInterface ||
+        (hasFeature(world, 'mainInterface') &&
+          !keys.some((other) => other !== key && other.startsWith(`${containerId}/`)));
       const peer = virtualFunction === undefined ? { peer: hostInterface } : {};
       return [[key, [{ kind: 'PodRoutes', in: netns, device, ...peer, inMainTable, routes }]]];
     }),

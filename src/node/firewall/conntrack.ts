@@ -1,6 +1,7 @@
 /** The node's connection table: its size, no entries for tunnels, and a limit for each pod. */
 import { chain, ipOf, quoted } from '../../kernel/nft.ts';
 import { type KernelObject, sysctl, table } from '../../kernel/objects.ts';
+import { hasFeature } from '../../model/role.ts';
 import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
@@ -22,7 +23,7 @@ const firewallCheck = 'conntrack/firewall';
 
 /** The objects, in groups that fail on their own. */
 export function conntrackKernel(world: World<AgentInputs>, node: string): ReadonlyMap<string, readonly KernelObject[]> {
-  const groups = new Map([['size', size(world)]]);
+  const groups = new Map([['size', hasFeature(world, 'nodeSettings') ? size(world) : []]]);
   if (world.get('Host', local)?.datapath !== 'System') return groups;
   const byPort = world.get('Zones', local)?.byPort;
   const zones = world.all('Sandbox').flatMap((key) => byPort?.get(world.get('Sandbox', key)?.port ?? '') ?? []);

@@ -1,8 +1,10 @@
 /** What a node needs of its own firewall, and of a kube-proxy that was there before. */
 
 import type { NodePortNeed } from '../../kernel/firewall/findings.ts';
+import { cniCables } from '../../kernel/firewall/openings.ts';
 import { borderDevice, wireGuardPrefix } from '../../kernel/marks.ts';
 import type { KernelObject } from '../../kernel/objects.ts';
+import { hasFeature } from '../../model/role.ts';
 import { familyOf, parseAddress } from '../../net/address.ts';
 import { contains, parseCidr } from '../../net/cidr.ts';
 import { hybridDevice } from '../../net/hybrid.ts';
@@ -18,6 +20,7 @@ import { type AgentInputs, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 import { encapsulationOf, hasAddress, tunnelAddressOf } from '../host/chassis.ts';
 import { hybridEnd } from '../hybrid/device.ts';
+import { gatewayLinks, nodeLinks } from '../node-links/node-links.ts';
 import { routedDevices } from '../routed/uplinks.ts';
 import { addressesOfNodes } from '../services/service-on-node.ts';
 
@@ -37,6 +40,9 @@ export function firewallKernel(world: World<AgentInputs>, node: string): readonl
     ?.map((each) => each.interface)
     .concat(inner, encryptsLinks(world, node) ? [borderDevice] : [], routedDevices(world, node))
     .concat(world.derive(hybridEnd, node) ? [hybridDevice] : []);
+  // Beside another plugin, the firewall stays untouched until the node has an interface that needs it.
+  if (hasFeature(world, 'cniLinkNames') && interfaces && interfaces.length + linkCount(world, node) > 0)
+    interfaces.push(cniCables);
   const tunnels = tunnelNeeds(world, node);
   const ports = [
     ...(isEncrypted ? tunnels.flatMap(encryptionNeeds) : tunnels),
@@ -45,6 +51,9 @@ export function firewallKernel(world: World<AgentInputs>, node: string): readonl
   ];
   return [{ kind: 'Firewall', ...(interfaces ? { interfaces } : {}), ports }];
 }
+
+const linkCount = (world: World<AgentInputs>, node: string): number =>
+  world.derive(nodeLinks, node).length + world.derive(gatewayLinks, node).length;
 
 const encryptionNeeds = (tunnel: NodePortNeed): readonly NodePortNeed[] =>
   wireGuardPorts.map((port) => ({ ...tunnel, purpose: 'encryption', port, range: wireGuardPorts }));

@@ -5,9 +5,11 @@
 import type { NodeNetworkHostNetwork } from '../../api/index.ts';
 import { maxMainRoutes } from '../../kernel/listings.ts';
 import { type HostNetwork, parseHostNetworks, wouldCut } from '../../model/addressing/host-networks.ts';
-import { parseCidr } from '../../net/cidr.ts';
+import { hasFeature } from '../../model/role.ts';
+import { overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation } from '../../store/store.ts';
 import { centralAddresses, hostNetworkOf, withoutServiceAddresses } from '../../topology/addressing/host-networks.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
 import { type AgentInputs, type HostRoute, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 
@@ -28,7 +30,16 @@ export const hostNetworks: Derivation<AgentInputs, readonly HostNetwork[]> = {
       ...(host?.serverAddresses ?? []).flatMap(({ address, use }) => hostNetworkOf(address, use)),
       ...(host?.routes ?? []).filter((route) => !ours.has(route.interface)).flatMap(networksOfRoute),
     ];
-    const unique = new Map(found.map((each) => [`${uses.indexOf(each.use)} ${each.cidr}`, each]));
+    // Another plugin has a route for each pod or node. No Subnet may overlap its ranges anyway.
+    const foreign = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
+    const isForeign = ({ cidr }: NodeNetworkHostNetwork): boolean =>
+      foreign.some((range) => {
+        const own = parseCidr(cidr);
+        return own && own.prefix >= range.prefix && overlaps(own, range);
+      });
+    const unique = new Map(
+      found.filter((each) => !isForeign(each)).map((each) => [`${uses.indexOf(each.use)} ${each.cidr}`, each]),
+    );
     const sorted = [...unique].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
     return parseHostNetworks(withoutServiceAddresses(world, sorted));
   },

@@ -3,15 +3,16 @@
  * This table closes what only the node's kernel knows, such as a second address of the node, and limits the connections of each link.
  */
 
-import { cables, ipOf, quoted, set } from '../../kernel/nft.ts';
+import { ipOf, quoted, set, cables as usualCables } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import type { NamedChain, NamedSet } from '../../kernel/table-content.ts';
 import { familyOf } from '../../net/address.ts';
 import { hybridDevice } from '../../net/hybrid.ts';
+import type { BalancedPort } from './link-endpoints.ts';
 import type { LinkedPort, NodeLink } from './node-links.ts';
 
 /** A link with egress or with relay ports. */
-export interface GuardedLink extends Pick<NodeLink, 'devices' | 'egress'> {
+export interface GuardedLink extends Pick<NodeLink, 'devices' | 'egress' | 'balanced'> {
   /** The cluster Services of the link. They may have endpoints anywhere, also on this node. */
   readonly ports?: readonly LinkedPort[];
   /** Connections in each direction; `undefined` means no limit. */
@@ -24,7 +25,11 @@ const families = ['ipv4', 'ipv6'] as const;
  * The table. It has named parts, so the counts of connections survive its changes and a restart of the agent.
  * @param interfaces the node's interfaces into attached Vpcs
  */
-export function guardTableOf(links: readonly GuardedLink[], interfaces: readonly string[]): Table {
+export function guardTableOf(
+  links: readonly GuardedLink[],
+  interfaces: readonly string[],
+  cables: string = usualCables,
+): Table {
   const sets = new Map<string, NamedSet>();
   const chains = new Map<string, NamedChain>();
   /** Counts a connection at its first packet. An element keeps the limit with which it was added, so each limit has its own set. */
@@ -35,16 +40,17 @@ export function guardTableOf(links: readonly GuardedLink[], interfaces: readonly
     return [`ct status & confirmed == 0 add @${name} { meta ${side} ct count over ${limit} } counter drop`];
   };
   const jumps: Record<'input' | 'from' | 'to', string[]> = { input: [], from: [], to: [] };
-  for (const { devices, egress, ports = [], limit } of links) {
+  for (const { devices, egress, ports = [], balanced = [], limit } of links) {
     const addChain = (purpose: keyof typeof jumps, rules: readonly string[]): void => {
       chains.set(`${purpose}-${devices.cable}`, { rules });
       jumps[purpose].push(`"${devices.cable}" : jump ${purpose}-${devices.cable}`);
     };
     addChain('to', limitRules('oif', limit));
     if (!egress) continue;
-    addChain('input', [...clusterServiceRules(ports), 'counter drop']);
+    const allowed = [...clusterServiceRules(ports), ...balanced.flatMap(endpointRules)];
+    addChain('input', [...allowed, 'counter drop']);
     addChain('from', [
-      ...clusterServiceRules(ports),
+      ...allowed,
       // NodePorts, host ports and load balancer addresses, which the node would forward into other Vpcs.
       'ct status dnat counter drop',
       `oifname ${quoted([...interfaces, hybridDevice])} counter drop`,
@@ -69,6 +75,13 @@ export function guardTableOf(links: readonly GuardedLink[], interfaces: readonly
     needs: 'The kernel needs the module nft_connlimit.',
   };
 }
+
+/** An endpoint may have the node's own address, so only its port is open. */
+const endpointRules = ({ protocol, endpoints }: BalancedPort): readonly string[] =>
+  endpoints.map(
+    ({ address, port }) =>
+      `${ipOf(familyOf(address)!)} daddr ${address} ${protocol.toLowerCase()} dport ${port} accept`,
+  );
 
 function clusterServiceRules(ports: readonly LinkedPort[]): readonly string[] {
   const addresses = [...new Set(ports.map(({ address }) => address))];

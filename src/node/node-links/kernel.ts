@@ -11,7 +11,9 @@ import {
   sysctl,
   type Table,
 } from '../../kernel/objects.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
 import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
+import { hasFeature } from '../../model/role.ts';
 import { type Family, parseAddress } from '../../net/address.ts';
 import { clientAliasRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
@@ -20,6 +22,7 @@ import { serviceLinkCidrs, serviceLinkRouter } from '../../topology/addressing/s
 import { everything } from '../../topology/egress/egress.ts';
 import { connectionLimitOf } from '../../topology/egress/open-destinations.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { cablesOf } from '../host/link-names.ts';
 import { guardTableOf } from './guard-table.ts';
 import { insideDevices, linksTableOf, serviceTableOf, vpcTableOf } from './link-tables.ts';
 import {
@@ -46,6 +49,7 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
   const shared = linksTableOf(
     services.flatMap(({ offered }) => offered),
     device === undefined ? undefined : { device, clients },
+    cablesOf(world),
   );
   const guarded = new Set([
     ...links.filter(({ egress, exposed }) => egress || exposed),
@@ -55,10 +59,11 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
   const guard = guardTableOf(
     [...guarded].map((each) => ({ ...each, limit: connectionLimitOf(world, each.vpc) })),
     attachments.flatMap((each) => each.interface ?? []),
+    cablesOf(world),
   );
   // If the guard can't be written, the reconciler does not go on to the routes of the links that own it.
   const entry = (name: string, each: NodeLink | ServiceLink, objects: readonly KernelObject[]) =>
-    [name, guarded.has(each) ? [...objects, guard] : objects] as const;
+    [name, withNeededForwarding(world, each.vpc, guarded.has(each) ? [...objects, guard] : objects)] as const;
   return new Map([
     ...links.map((each) => entry(each.vpc, each, nodeLinkObjects(each, isUserspace, shared))),
     ...services.map((each) => entry(serviceLinkName(each.vpc), each, serviceLinkObjects(each, isUserspace, shared))),
@@ -67,6 +72,20 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
       return entry(name, each, nodeLinkObjects(each, isUserspace, shared, name));
     }),
   ]);
+}
+
+/** IPv6 forwarding changes how the whole node treats router advertisements. On another plugin's node, only a Vpc with IPv6 switches it on. */
+function withNeededForwarding(
+  world: World<AgentInputs>,
+  vpc: string,
+  objects: readonly KernelObject[],
+): readonly KernelObject[] {
+  if (hasFeature(world, 'nodeSettings')) return objects;
+  const ranges = world.list(subnetsOfVpc, vpc).flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []);
+  const unneeded: readonly KernelObject[] = forwarding.filter(
+    ({ path }) => !ranges.some((range) => path.includes(familyOf(range))),
+  );
+  return objects.filter((object) => !unneeded.includes(object));
 }
 
 const hasRelays = ({ exposed, shared }: ServiceLink): boolean => exposed.length + shared.length > 0;
@@ -95,18 +114,18 @@ export function nodeLinkObjects(
   shared: Table = linksTableOf([]),
   name: string = nodeLink.vpc,
 ): readonly KernelObject[] {
-  const { cable, networks, ports, egress, exposed } = nodeLink;
+  const { cable, networks, ports, egress, exposed, balanced } = nodeLink;
   const inVpc = { ipv4: linkEnds.ipv4.node, ipv6: linkEnds.ipv6.node };
   return wiredObjects(nodeLink, isUserspace, shared, {
     name,
     table: vpcTableOf(nodeLink),
     mac: macOf(parseAddress(inVpc.ipv4)!),
     addresses: cidrsOf(inVpc),
-    // Without egress or exposed Services there is no default route: what the Vpc may not use can't leave.
+    // Without egress, exposed Services or chosen endpoints there is no default route: what the Vpc may not use can't leave.
     routes: [
       ...networks.map((to) => route({ to, via: linkEnds[familyOf(to)].router, device: insideDevices.vpc })),
       ...hostRoutes(ports, cable.node, insideDevices.node),
-      ...(egress || exposed ? routesTo(everything, cable.node, insideDevices.node) : []),
+      ...(egress || exposed || balanced ? routesTo(everything, cable.node, insideDevices.node) : []),
     ],
   });
 }

@@ -1,7 +1,7 @@
 /** The nftables tables of node links (nft(8)): one in the namespace of each Vpc, and one for all on the node. */
 
 import { unmark } from '../../kernel/hidden-mark.ts';
-import { cables, chain, ipOf, set } from '../../kernel/nft.ts';
+import { chain, ipOf, set, cables as usualCables } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import { type Family, familyOf, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
@@ -10,6 +10,7 @@ import { firstProbeSourcePort } from '../../topology/addressing/service-links.ts
 import { closedUdpPorts } from '../../topology/egress/open-destinations.ts';
 import { type Relay, type RelayedList, relayPortRanges } from '../../topology/services/relay-ports.ts';
 import type { SharedClient } from '../../topology/services/shared-services.ts';
+import { balancingRules } from './link-endpoints.ts';
 import type { LinkEgress, LinkedPort, NodeLink, ServiceLink } from './node-links.ts';
 
 /** Interfaces in the namespace of a Vpc: towards its router, and the cable to the node. */
@@ -24,7 +25,7 @@ const families = ['ipv4', 'ipv6'] as const;
 const TENANT_PORTS = '49152-65535';
 
 /** The table in the namespace of a node link or of a Gateway's link. Everything that leaves towards the node has the namespace's address. */
-export function vpcTableOf({ ports, probes, egress, exposed = [] }: NodeLink): Table {
+export function vpcTableOf({ ports, probes, egress, exposed = [], balanced = [] }: NodeLink): Table {
   const { vpc, node } = insideDevices;
   return table('vpc', [
     ...chain('forward', 'type filter hook forward priority filter; policy drop;', [
@@ -33,11 +34,13 @@ export function vpcTableOf({ ports, probes, egress, exposed = [] }: NodeLink): T
         ? ['ct state invalid drop', 'ct state related accept', 'ct direction reply accept']
         : ['ct state { established, related } accept']),
       ...acceptances(ports, vpc, node),
+      ...(balanced.length > 0 ? [`${toEndpoints} accept`] : []),
       acceptTranslated,
       ...(egress ? egressRules(egress) : []),
     ]),
     ...chain('prerouting', 'type nat hook prerouting priority dstnat; policy accept;', [
       ...probeRules(probes),
+      ...balanced.flatMap(balancingRules).map((rule) => `iifname "${vpc}" ${rule}`),
       // Pods trust the link's own address, so a client that has lost its address to SNAT must not come this way.
       ...families.flatMap((family) => relayRules(exposed, family, `!= ${internalRanges.nodeCables[family]}`)),
     ]),
@@ -50,12 +53,15 @@ export function vpcTableOf({ ports, probes, egress, exposed = [] }: NodeLink): T
       ...(egress?.limitsPorts
         ? [
             ...acceptances(ports, vpc, node, 'masquerade'),
+            ...(balanced.length > 0 ? [`${toEndpoints} masquerade`] : []),
             `oifname "${node}" ${withPorts} masquerade to :${TENANT_PORTS}`,
           ]
         : []),
     ]),
   ]);
 }
+
+const toEndpoints = `iifname "${insideDevices.vpc}" oifname "${insideDevices.node}" ct status dnat`;
 
 const withPorts = 'meta l4proto { 6, 17, 132 }';
 
@@ -157,7 +163,7 @@ const commonChains = (exceptions: readonly string[]): readonly string[] => [
 ];
 
 /** Matches packets that the node sends to a relay port of any link. */
-const intoRelay = (field: RelayedList, family: Family): string =>
+const intoRelay = (field: RelayedList, family: Family, cables = usualCables): string =>
   `oifname ${cables} ${ipOf(family)} daddr ${internalRanges.nodeCables[family]} ${withPorts} th dport ${portRange(field)}`;
 
 /** The pods of this node that may use shared Services, and the node's interface into their Vpc. */
@@ -193,12 +199,13 @@ function clientRules({
 export const linksTableOf = (
   offered: readonly LinkedPort[],
   local: LocalClients = { device: '', clients: [] },
+  cables: string = usualCables,
 ): Table =>
   table('subnetes-links', [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
       `oifname != ${cables} accept`,
       'ct state { established, related } accept',
-      ...families.map((family) => `${intoRelay('exposedServices', family)} ct status dnat accept`),
+      ...families.map((family) => `${intoRelay('exposedServices', family, cables)} ct status dnat accept`),
       ...clientRules(local).map(({ forward }) => forward),
       'drop',
     ]),
@@ -218,7 +225,7 @@ export const linksTableOf = (
       ),
       ...clientRules(local).map(({ snat }) => snat),
       // The table of Services has marked those clients of exposed Services that get SNAT.
-      ...families.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family)} return`),
+      ...families.map((family) => `meta iif != 0 ${intoRelay('exposedServices', family, cables)} return`),
       `oifname ${cables} ${unmark} masquerade`,
     ]),
   ]);

@@ -15,6 +15,7 @@ import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { gatewayLinkPortName, linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
 import { compare } from '../../model/precedence.ts';
+import { hasFeature } from '../../model/role.ts';
 import { formatCidr, isInRanges, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
 import { cableOf, nodeGatewayAddresses } from '../../net/link-addresses.ts';
 import { asNetwork } from '../../net/text.ts';
@@ -40,9 +41,11 @@ import { type Relay, type RelayedList, relaysOf } from '../../topology/services/
 import { attachedVpcOf, endpointsOfService, isForwarded } from '../../topology/services/services.ts';
 import { clientsOfService, type SharedClient } from '../../topology/services/shared-services.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { cablePrefixOf } from '../host/link-names.ts';
 import { interfaceKeys } from '../ownership.ts';
 import { ipOfSandbox } from '../pods/sandbox-ip.ts';
 import { portRows } from '../port.ts';
+import { type BalancedPort, balancedPorts } from './link-endpoints.ts';
 import { nodeProbes, type ProbedPort } from './probes.ts';
 
 /** A port of a Service that pods may use through a link. */
@@ -108,6 +111,8 @@ export interface NodeLink extends Wiring {
   readonly networks: readonly string[];
   /** What pods may use. Sorted. */
   readonly ports: readonly LinkedPort[];
+  /** Present if the link chooses the endpoints of these ports itself. */
+  readonly balanced?: readonly BalancedPort[];
   /** Ports of pods that the kubelet probes through the link. */
   readonly probes: readonly ProbedPort[];
   readonly egress?: LinkEgress;
@@ -166,6 +171,8 @@ const nodeLink: Derivation<AgentInputs, NodeLink | undefined, [node: string, vpc
       ...wiringOf(world, node, vpc, number),
       networks: networksOf(world, subnetsInForce(world, vpc)),
       ports: portsOf(world, services),
+      ...(services.length > 0 &&
+        !hasFeature(world, 'serviceProxy') && { balanced: balancedPorts(world, node, services) }),
       probes,
       ...(leaving.length > 0 && { egress: egressFrom(world, vpc, networksOf(world, leaving)) }),
       ...(exposesServices(world, vpc) && {
@@ -257,7 +264,7 @@ const subnetsInForce = (world: World<AgentInputs>, vpc: string): readonly string
   });
 
 function wiringOf(world: World<AgentInputs>, node: string, vpc: string, number: number): Wiring {
-  const { port, cable } = linkDevicePrefixes;
+  const [port, cable] = [linkDevicePrefixes.port, cablePrefixOf(world)];
   return {
     vpc,
     devices: { port: `${port}${number}`, cable: `${cable}${number}` },

@@ -182,7 +182,7 @@ const attachmentFacts = ({ spec, status }: IpFacts): AttachmentFacts =>
  * The pod's uid in the API: what the runtime says, but for a static pod, whose mirror in the API has another one and
  * keeps the runtime's in an annotation. Undefined if neither is known: then the name must do.
  */
-function apiUid(pod: PodRef, seen: PodFacts | undefined): string | undefined {
+export function apiUid(pod: PodRef, seen: PodFacts | undefined): string | undefined {
   if (seen && (pod.uid === undefined || seen.metadata.annotations?.[mirrorAnnotation] === pod.uid))
     return seen.metadata.uid;
   return pod.uid;

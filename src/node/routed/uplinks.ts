@@ -5,20 +5,23 @@
  */
 
 import { createHash } from 'node:crypto';
-import { cables, chain } from '../../kernel/nft.ts';
+import { chain, ipOf } from '../../kernel/nft.ts';
 import { forwarding, type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
 import { describeHostNetwork } from '../../model/addressing/host-networks.ts';
 import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
 import { parseAddress } from '../../net/address.ts';
-import { formatCidr, isWithin, networkOfOne } from '../../net/cidr.ts';
+import { formatCidr, parseCidrs, formatCidr, isWithin, networkOfOne } from '../../net/cidr.ts';
 import { innerRange } from '../../net/cluster-link.ts';
 import { internalRanges, wireGuardAddress } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
 import { routedLinks, uplinksOfNode } from '../../topology/egress/provider-networks.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { cutBy, hostNetworks } from '../host/host-networks.ts';
+import { cablesOf, routedDeviceOf } from '../host/link-names.ts';
 import { hybridEnd } from '../hybrid/device.ts';
 
 /** One routed uplink of a node. */
@@ -53,7 +56,7 @@ export const routedUplinks: Derivation<AgentInputs, readonly RoutedUplink[]> = {
           });
         return {
           network,
-          device: routedLinks(network).own,
+          device: routedDeviceOf(world, network),
           mtu,
           subnets: all.filter(({ problem }) => problem === undefined),
           problem: all.find(({ problem }) => problem !== undefined)?.problem,
@@ -90,7 +93,7 @@ export function routedUplinksKernel(
   const closed = inwardAddresses(world, node);
   return (
     host?.routes &&
-    new Map(all.map((each) => [each.network, uplinkObjects(each, closed, host.datapath === 'Userspace')]))
+    new Map(all.map((each) => [each.network, uplinkObjects(each, guardOf(world, each.device, closed), host.datapath === 'Userspace')]))
   );
 }
 
@@ -115,16 +118,16 @@ function inwardAddresses(world: World<AgentInputs>, node: string): readonly stri
 const REPEAT_MS = 100;
 
 function uplinkObjects(
-  { network, mtu, subnets }: RoutedUplink,
-  closed: readonly string[],
+  { network, device: own, mtu, subnets }: RoutedUplink,
+  guard: Table,
   isUserspace: boolean,
 ): readonly KernelObject[] {
-  const { own, port } = routedLinks(network);
+  const { port } = routedLinks(network);
   // OVN has one MAC address for a next hop, whichever node carries the Gateway.
   const mac = `0a:5b:${createHash('sha256').update(network).digest('hex').slice(0, 8).match(/../g)!.join(':')}`;
   return [
     { kind: 'Veth', name: own, peer: port, mac },
-    guardOf(own, closed),
+guard,
     ...forwarding,
     // A Gateway answers before the node has a route to it.
     sysctl(`net/ipv4/conf/${own}/rp_filter`, 2),
@@ -138,14 +141,16 @@ function uplinkObjects(
 }
 
 /** The uplink leads into the node's routing, which has routes into Vpcs. Pods behind a Gateway must use them only for Services. */
-function guardOf(device: string, closed: readonly string[]): Table {
+function guardOf(world: World<AgentInputs>, device: string, closed: readonly string[]): Table {
+const foreignPods = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
   const from = `iifname "${device}"`;
   return table(`subnetes-${device}`, [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
       `${from} ct state { established, related } accept`,
       `${from} ct status dnat accept`,
       `${from} oifname "ovn*" drop`,
-      `${from} oifname ${cables} drop`,
+      `${from} oifname ${cablesOf(world)} drop`,
+...foreignPods.map((range) => `${from} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`),
     ]),
     // The node has these addresses only as a router. No firewall of the fabric would see connections to its servers there.
     ...chain('input', 'type filter hook input priority filter; policy accept;', [

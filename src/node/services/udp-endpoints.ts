@@ -1,6 +1,7 @@
 /** Which endpoints OVN may choose for the UDP ports of Services. A flow to any other endpoint is stale. */
 
 import type { Inputs } from '../../model/facts.ts';
+import { servesService } from '../../model/served-services.ts';
 import { byService, entriesOf } from '../../model/service-shards.ts';
 import { familyOf } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -34,7 +35,13 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
   compute(world, key) {
     const service = world.get('Service', key);
     // Before the endpoints are read, so that those of other Services cost nothing here.
-    if (!service || !isForwarded(service) || !service.ports.some(({ protocol }) => protocol === 'UDP')) return [];
+    if (
+      !service ||
+      !isForwarded(service) ||
+      !servesService(world, service) ||
+      !service.ports.some(({ protocol }) => protocol === 'UDP')
+    )
+      return [];
     const { clusterIPs, externalIPs } = addressesOfService(world, service);
     const outer = [...new Set([...externalIPs, ...service.ingress])];
     const routes = world.derive(serviceRoutes, key);

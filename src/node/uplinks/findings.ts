@@ -3,6 +3,7 @@
 import type { NodeNetworkProviderNetwork } from '../../api/index.ts';
 import { isRoutedDevice } from '../../kernel/marks.ts';
 import type { Card } from '../../kernel/nic.ts';
+import { type Role, roleIn, roleRefusal } from '../../model/role.ts';
 import type { Uplink } from '../../topology/egress/provider-networks.ts';
 import type { UplinkMemory } from '../facts.ts';
 
@@ -41,6 +42,7 @@ type Holder = { readonly bridge: string; readonly owner: string };
 
 /** What is asked about the node. */
 interface Surroundings {
+  readonly role?: Role;
   readonly rows: {
     ownerOf(bridge: string): string | undefined;
     holderOf(port: string): Holder | undefined;
@@ -60,15 +62,17 @@ export function bridgeWith({ interface: device, shared }: Uplink, rows: Surround
 }
 
 /** What else uses a NIC, or the name of the bridge that it needs; `undefined` when it can be taken. */
-export function hindranceOf(
-  uplink: Uplink,
-  seen: Card,
-  { rows, tunnelAddresses, foreignMappings }: Surroundings,
-): UplinkFinding | undefined {
+export function hindranceOf(uplink: Uplink, seen: Card, surroundings: Surroundings): UplinkFinding | undefined {
+  const { rows, tunnelAddresses, foreignMappings } = surroundings;
   const { network, interface: device, shared, bridge, takenBy } = uplink;
   const inUse = (message: string): UplinkFinding => ({ state: 'InterfaceInUse', message });
   if (takenBy !== undefined)
     return inUse(`${device} is the uplink of providernetworks.subnetes.io ${takenBy}. Choose another NIC.`);
+  const [address] = seen.addresses;
+  const refusal =
+    address &&
+    roleRefusal(roleIn(surroundings), 'sharedUplinks', `An uplink with an address (${device} has ${address.cidr})`);
+  if (refusal) return inUse(refusal.message);
   const tunnel = shared ? [] : tunnelAddresses();
   const own = seen.addresses.find(({ cidr }) => tunnel.includes(cidr.split('/', 1)[0] ?? ''));
   if (own)

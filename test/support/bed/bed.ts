@@ -93,6 +93,8 @@ export type RunnerOptions = Partial<
 
 /** A running test bed. */
 export class Bed {
+  /** Whether controllers and agents start in the secondary role. Agents then install the CNI plugin themselves. */
+  isSecondary = false;
   /** State folder: sockets, databases, logs. */
   readonly directory: string;
   /** First part of the names of the bed's network namespaces. */
@@ -266,6 +268,7 @@ export class Bed {
       ...['--kubeconfig', await this.kube.controllerKubeconfig()],
       ...['--northbound', endpoint(this.northbound), '--southbound', endpoint(this.southbound), ...tls],
       ...['--health-address', `127.0.0.1:${healthPort}`, '--lease-namespace', systemNamespace, '--log-level', 'debug'],
+      ...(this.isSecondary ? ['--role=Secondary'] : []),
       ...(options.args ?? []),
     ];
     const { manifest, underlay: netns } = this;
@@ -293,6 +296,9 @@ export class Bed {
         node.confDirectory,
       ],
       ...['--health-address', `127.0.0.1:${healthPort}`, '--log-level', 'debug'],
+      ...(this.isSecondary
+        ? ['--role=Secondary', '--cni-bin-dir', node.binDirectory, '--plugin', distribution('cni')]
+        : []),
       // Tests count packets, and cut nodes off on purpose. Earlier releases lack the flag.
       ...(options.bundle === undefined ? ['--probe-interval', '0'] : []),
       ...(options.args ?? []),
@@ -340,7 +346,7 @@ export class Bed {
   async #runnerOptions(name: string): Promise<SandboxProcessConfig['runner']> {
     const node = this.node(name);
     const { binDirectory } = node;
-    await installPlugin(binDirectory);
+    if (!this.isSecondary) await installPlugin(binDirectory);
     return {
       nodeName: name,
       nodeAddresses: [node.address.ipv4, node.address.ipv6],

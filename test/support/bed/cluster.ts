@@ -19,6 +19,8 @@ export interface ClusterOptions extends Omit<BedOptions, 'kubernetes'> {
   readonly networkConfig?: Readonly<Record<string, unknown>> | false;
   /** CustomResourceDefinitions that are there before controller and agents start: they notice later ones only after up to 45 s. */
   readonly definitions?: readonly { readonly metadata: { readonly name: string } }[];
+  /** Runs before the product is installed. */
+  readonly prepare?: (bed: Bed) => Promise<void>;
   readonly controller?: ControllerOptions;
   readonly agent?: AgentOptions;
   readonly runner?: RunnerOptions;
@@ -106,6 +108,7 @@ export class Cluster {
     const started = performance.now();
     let cluster: Cluster | undefined;
     try {
+      await options.prepare?.(bed);
       if (options.asPods === true) {
         await installAsPods(bed, options.networkConfig || defaultNetworkConfig);
         log(`controller and agents run as pods after ${Math.round(performance.now() - started)} ms`);

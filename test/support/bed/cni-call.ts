@@ -1,6 +1,6 @@
 // Calls CNI plugins as a container runtime does: by the CNI specification 1.1, with the parameters in the environment and the
 // network configuration on standard input, inside the node's network namespace.
-import { readdirSync, readFileSync, watch } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import { CommandError, run } from '../../../tools/command.ts';
 
@@ -156,7 +156,13 @@ export function readNetwork(confDirectory: string): CniNetwork | undefined {
   const file = readdirSync(confDirectory)
     .filter((name) => name.endsWith('.conflist'))
     .sort()[0];
-  return file === undefined ? undefined : (JSON.parse(readFileSync(join(confDirectory, file), 'utf8')) as CniNetwork);
+  if (file === undefined) return undefined;
+  const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
+  const network: CniNetwork = read(join(confDirectory, file));
+  // Drop-in files, as in libcni 1.3.
+  const folder = join(confDirectory, network.name);
+  const dropIns = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.conf')) : [];
+  return { ...network, plugins: [...network.plugins, ...dropIns.sort().map((name) => read(join(folder, name)))] };
 }
 
 /** Waits until the folder holds a network, as the node's readiness does. */

@@ -164,8 +164,9 @@ export class SandboxRunner {
     configuration: Readonly<Record<string, unknown>>,
     requests: { readonly MAC?: string; readonly IP?: string } = {},
   ): Promise<CniResult | undefined> {
-    const { plugins } = await this.#network;
-    const definition = { cniVersion: '1.0.0', name: 'definition', plugins: [{ ...plugins[0]!, ...configuration }] };
+    const { plugins } = readNetwork(this.#options.confDirectory) ?? (await this.#network);
+    const { marks: _, ...own } = plugins.find(({ type }) => type === 'subnetes') ?? plugins[0]!;
+    const definition = { cniVersion: '1.0.0', name: 'definition', plugins: [{ ...own, ...configuration }] };
     const main = attachmentOf(this.sandbox(namespace, pod));
     const attachment = { ...main, ifName, args: { ...main.args, ...requests } };
     return await callCni(this.#environment, definition, 'ADD', attachment);
@@ -306,7 +307,8 @@ export class SandboxRunner {
     const { sandbox } = work;
     if (sandbox === undefined) return;
     await this.#options.beforeDelete?.(sandbox);
-    const network = await Promise.race([this.#network, Promise.resolve(undefined)]);
+    const first = await Promise.race([this.#network, Promise.resolve(undefined)]);
+    const network = first && (readNetwork(this.#options.confDirectory) ?? first);
     // Without a network configuration there was no ADD either.
     if (network !== undefined) {
       await this.#ends.run(() => callCni(this.#environment, network, 'DEL', attachmentOf(sandbox), sandbox.result));

@@ -311,6 +311,7 @@ export class Cluster {
       openDatabase: this.#opener(program, node.ovs),
       southbound: ['ssl:192.0.2.1:6642'],
       cniSocket,
+      cniBinDirectory: '/opt/cni/bin',
       cniConfDirectory: '/etc/cni/net.d',
       datapath: undefined,
       probes: this.#probeMs === undefined ? undefined : { intervalMs: this.#probeMs },

@@ -345,7 +345,7 @@ describe('the CNI plugin', () => {
   describe('without an agent', () => {
     it('answers VERSION by itself, also to a caller that sends nothing', async () => {
       await server.close();
-      const supportedVersions = ['0.3.1', '0.4.0', '1.0.0', '1.1.0'];
+      const supportedVersions = ['0.3.0', '0.3.1', '0.4.0', '1.0.0', '1.1.0'];
       for (const [stdin, cniVersion] of [
         ['{"cniVersion":"1.0.0"}', '1.0.0'],
         ['{"cniVersion":"9.9.9"}', '1.1.0'],

@@ -1,0 +1,35 @@
+/** Asks containerd where it looks for CNI plugins. The gRPC libraries are as large as the rest of the agent, so import this file only when needed. */
+import { Client, credentials } from '@grpc/grpc-js';
+import { fromJSON, type ServiceDefinition } from '@grpc/proto-loader';
+
+/** What is read of cri-api/pkg/apis/runtime/v1/api.proto of Kubernetes. On the wire, a map is a list of entries. */
+const v1 = {
+  nested: {
+    RuntimeService: {
+      methods: { Status: { requestType: 'StatusRequest', responseType: 'StatusResponse', comment: '' } },
+    },
+    StatusRequest: { fields: { verbose: { type: 'bool', id: 1 } } },
+    StatusResponse: { fields: { info: { rule: 'repeated', type: 'Entry', id: 2 } } },
+    Entry: { fields: { key: { type: 'string', id: 1 }, value: { type: 'string', id: 2 } } },
+  },
+};
+
+type StatusResponse = { readonly info: readonly { readonly key: string; readonly value: string }[] };
+
+/** A part of `ConfigResult` of containerd's go-cni. */
+export type CniFolders = { readonly PluginConfDir?: string; readonly PluginDirs?: readonly string[] | null };
+
+/** Without an answer the result is empty: Docker's containerd, for example, does not serve this API. */
+export async function cniFoldersOf(socket: string): Promise<CniFolders> {
+  const api = fromJSON({ nested: { runtime: { nested: { v1 } } } }, { defaults: true });
+  const { path, requestSerialize, responseDeserialize } = (api['runtime.v1.RuntimeService'] as ServiceDefinition)
+    .Status!;
+  const client = new Client(`unix:${socket}`, credentials.createInsecure());
+  const answer = await new Promise<StatusResponse | undefined>((resolve) => {
+    const options = { deadline: Date.now() + 15_000 };
+    client.makeUnaryRequest(path, requestSerialize, responseDeserialize, { verbose: true }, options, (_error, value) =>
+      resolve(value as StatusResponse | undefined),
+    );
+  }).finally(() => client.close());
+  return JSON.parse(answer?.info.find(({ key }) => key === 'cniconfig')?.value || '{}') ?? {};
+}

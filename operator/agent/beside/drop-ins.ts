@@ -1,0 +1,159 @@
+/**
+ * Keeps the executable, the marks and the drop-in files on a node, in this order. A drop-in without the executable stops every new pod, so
+ * that state is repaired without waiting for the API server or Open vSwitch.
+ */
+import { existsSync, type FSWatcher, statSync, watch } from 'node:fs';
+import { rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { Log } from '../../../src/log.ts';
+import type { AgentInputs, DropInProblem } from '../../../src/node/facts.ts';
+import { planDropIns } from '../../../src/node/pods/drop-in.ts';
+import { equal } from '../../../src/store/equal.ts';
+import { cniVersions } from '../../cni/spec.ts';
+import { Retrigger } from '../host/retrigger.ts';
+import { installBeside, pluginName, roleFileName } from '../pods/plugin.ts';
+import { ConfFolder, namesIn } from './conf-folder.ts';
+import { pluginFolderProblem } from './plugin-folder.ts';
+
+/** Milliseconds between two checks of the files. Changes of the other plugin's lists are noticed at once. */
+const POLL_MS = 3_000;
+
+/** The uninstallation creates this file in the agent's folder, so that an agent that still runs does not restore the drop-ins. */
+export const uninstallingName = 'uninstalling';
+
+/** How {@link DropIns} is set up. */
+export interface DropInsOptions {
+  readonly node: string;
+  readonly confFolder: string;
+  readonly binFolder: string;
+  /** The executable to install; absent if it is installed by other means. */
+  readonly source: string | undefined;
+  readonly socket: string;
+  readonly root: string;
+  /** The Node's `containerRuntimeVersion`. */
+  readonly runtime: () => string;
+  readonly listenAgain: () => Promise<void>;
+  readonly onFacts: (facts: AgentInputs['DropIn']) => void;
+  readonly log: Log;
+}
+
+/** The files of one node. */
+export class DropIns {
+  readonly #options: DropInsOptions;
+  readonly #folder: ConfFolder;
+  readonly #due = new Retrigger(() => this.#sync());
+  /** `undefined` until the agent has seen all NetworkAttachments. The marks of the last agent stay until then. */
+  #namespaces: readonly string[] | undefined;
+  /** Identifies the executable that was last compared with the source. */
+  #installed: string | undefined;
+  #isFolderChecked = false;
+  #reported: AgentInputs['DropIn'] | undefined;
+  #poll: NodeJS.Timeout | undefined;
+  #watcher: FSWatcher | undefined;
+
+  constructor(options: DropInsOptions) {
+    this.#options = options;
+    this.#folder = new ConfFolder(options.confFolder);
+  }
+
+  async start(): Promise<void> {
+    await rm(this.#uninstalling, { force: true });
+    this.#poll = setInterval(() => this.#due.raise(), POLL_MS).unref();
+    const onError = (error: unknown) =>
+      this.#options.log.warn('cannot watch the CNI configuration; polling', { error });
+    try {
+      this.#watcher = watch(this.#folder.path, (_event, name) => {
+        if (/\.(conf|conflist|json)$/.test(name ?? '')) this.#due.raise();
+      }).on('error', onError);
+    } catch (error) {
+      onError(error);
+    }
+    this.#due.raise();
+  }
+
+  /** Sets the namespaces that must have a mark. */
+  want(namespaces: readonly string[]): void {
+    this.#namespaces = namespaces;
+    this.#due.raise();
+  }
+
+  /** The files stay, so that selected pods wait for the next agent. */
+  async stop(): Promise<void> {
+    clearInterval(this.#poll);
+    this.#watcher?.close();
+    await this.#due.stop();
+  }
+
+  get #uninstalling(): string {
+    return join(dirname(this.#options.socket), uninstallingName);
+  }
+
+  async #sync(): Promise<void> {
+    const namespaces = this.#namespaces;
+    const problem = await this.#writeFiles(namespaces).catch((error: unknown): DropInProblem => {
+      const reason = String(error).replace(/\.[0-9a-f]{12}'/, "'");
+      return { cause: `the agent cannot write its CNI files (${reason}). Check the node's disk.`, isFault: true };
+    });
+    if ((!namespaces && !problem) || equal({ problem }, this.#reported)) return;
+    this.#reported = { problem };
+    if (problem) this.#options.log.warn('the container runtime does not call the CNI plugin', { cause: problem.cause });
+    this.#options.onFacts({ problem });
+  }
+
+  async #writeFiles(namespaces: readonly string[] | undefined): Promise<DropInProblem | undefined> {
+    const { node, socket, binFolder, root, listenAgain } = this.#options;
+    const folder = this.#folder;
+    if (existsSync(this.#uninstalling)) {
+      await folder.setMarks([]);
+      await folder.removeDropIns();
+      return { cause: 'an uninstallation has begun. Finish it, or restart the agent.', isFault: true };
+    }
+    const present = await folder.networks();
+    // A new agent writes nothing until it has compared its role with that of the NetworkConfig.
+    if (namespaces || present.length > 0) await this.#keepExecutable();
+    if (!namespaces) return undefined;
+    if (!existsSync(socket)) await listenAgain();
+    const place = { confFolder: folder.path, binFolder, root, runtime: this.#options.runtime() };
+    const executables = new Set(await namesIn(binFolder));
+    const plan = planDropIns({ ...place, files: await folder.files(), executables, present, versions: cniVersions });
+    await folder.removeDropIns(plan.networks);
+    await folder.setMarks(namespaces);
+    if (plan.networks.length > 0 && !this.#isFolderChecked) {
+      const cause = await pluginFolderProblem(place);
+      if (cause !== undefined) {
+        await folder.removeDropIns();
+        return { cause, isFault: true };
+      }
+      this.#isFolderChecked = true;
+    }
+    await folder.writeDropIns(plan.networks, { socket, node });
+    return plan.problem;
+  }
+
+  /** If the executable can't be replaced, the old one goes on working. If there is none, the drop-ins are removed. */
+  async #keepExecutable(): Promise<void> {
+    const { source, binFolder, log } = this.#options;
+    const executable = join(binFolder, pluginName);
+    let failure: unknown = new Error(`${executable} is missing`);
+    if (source !== undefined && (this.#installed === undefined || this.#installed !== identityOf(executable))) {
+      try {
+        await installBeside(source, binFolder);
+        this.#installed = identityOf(executable);
+      } catch (error) {
+        log.warn('cannot install the CNI plugin; retrying', { error });
+        failure = error;
+      }
+    }
+    if (identityOf(executable) === undefined) {
+      await this.#folder.removeDropIns();
+      throw failure;
+    }
+    if (!existsSync(join(binFolder, roleFileName))) await writeFile(join(binFolder, roleFileName), '');
+  }
+}
+
+/** A text that changes with the file; `undefined` if the file cannot be run. */
+function identityOf(path: string): string | undefined {
+  const found = statSync(path, { throwIfNoEntry: false });
+  return found?.isFile() && found.size > 0 && found.mode & 0o100 ? `${found.ino} ${found.ctimeMs}` : undefined;
+}

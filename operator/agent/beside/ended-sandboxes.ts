@@ -1,0 +1,55 @@
+/** Releases the ports of sandboxes that ended without a DEL. CRI-O sends a drop-in none, and the plugin does not repeat a DEL that failed. */
+import { existsSync } from 'node:fs';
+import type { Log } from '../../../src/log.ts';
+import { newestCniVersion } from '../../cni/spec.ts';
+import { reachable } from '../host/pod-netns.ts';
+import { gather, Retrigger, settleEach } from '../host/retrigger.ts';
+import { hostInterfaces } from '../pods/orphans.ts';
+import type { Ports, Sandbox } from '../pods/sandbox.ts';
+import type { PodSandboxes } from '../pods/sandboxes.ts';
+
+/** Milliseconds between two checks of the namespaces' paths. A virtual function outlives its pod, and so does a namespace that a process holds open. */
+const POLL_MS = 2_000;
+
+const hasNamespace = ({ netns }: Sandbox): boolean => existsSync(reachable(netns));
+
+/** Watches the sandboxes of one node. */
+export class EndedSandboxes {
+  readonly #ports: Ports;
+  readonly #due: Retrigger;
+  #poll: NodeJS.Timeout | undefined;
+
+  constructor(ports: Ports, sandboxes: Pick<PodSandboxes, 'del'>, log: Log) {
+    this.#ports = ports;
+    const release = async (): Promise<void> => {
+      // Listed before the kernel is read: a sandbox gets its link before its port.
+      const known = ports.list();
+      const links = await hostInterfaces();
+      await settleEach(known, async (each) => {
+        if (ports.get(each) !== each || (links.has(each.hostInterface) && hasNamespace(each))) return;
+        log.info('releasing the port of a pod that is gone', { port: each.port, containerId: each.containerId });
+        await sandboxes.del({ ...each, command: 'DEL', cniVersion: newestCniVersion });
+      });
+    };
+    const onError = (error: unknown) => log.warn('cannot release the port of a pod; retrying', { error });
+    this.#due = new Retrigger(release, { gatherMs: gather.briefly, onError });
+  }
+
+  /** To be called when ports can be removed. */
+  start(): void {
+    this.#poll = setInterval(() => {
+      if (!this.#ports.list().every(hasNamespace)) this.#due.raise();
+    }, POLL_MS).unref();
+  }
+
+  /** Takes a line of `ip monitor`. The empty line has all links checked. */
+  receive(line: string): void {
+    if (!this.#poll || (line !== '' && !line.startsWith('[LINK]Deleted'))) return;
+    if (this.#ports.list().some(({ hostInterface }) => line === '' || line.includes(hostInterface))) this.#due.raise();
+  }
+
+  stop(): Promise<void> {
+    clearInterval(this.#poll);
+    return this.#due.stop();
+  }
+}

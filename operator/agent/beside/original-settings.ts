@@ -1,0 +1,80 @@
+/** Remembers the sysctls that the agent changes, so that the uninstallation can restore them. The file is in /run: a reboot resets both. */
+import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Log } from '../../../src/log.ts';
+import { ignoreMissing, setSysctl } from '../host/sysctl.ts';
+
+interface Original {
+  /** The values by path below /proc/sys/net: first the setting itself, then those that change with it. */
+  readonly values: Readonly<Record<string, number>>;
+  /** For a forwarding switch: the interfaces that had routes of its family. */
+  readonly routed?: readonly string[];
+}
+
+/** Switching forwarding on sets it for each interface, and the agent then changes `accept_ra` (ip-sysctl). */
+const switches: Readonly<Record<string, readonly string[]>> = {
+  'ipv4/ip_forward': ['forwarding', 'accept_redirects'],
+  'ipv6/conf/all/forwarding': ['forwarding', 'accept_ra'],
+};
+
+const fileIn = (folder: string): string => join(folder, 'original-settings.json');
+
+const readOriginals = (folder: string): Readonly<Record<string, Original>> =>
+  existsSync(fileIn(folder)) ? JSON.parse(readFileSync(fileIn(folder), 'utf8')) : {};
+
+function readSetting(path: string): number | undefined {
+  try {
+    return Number(readFileSync(`/proc/sys/net/${path}`, 'utf8'));
+  } catch (error) {
+    return ignoreMissing(error);
+  }
+}
+
+/** The settings of single interfaces that change with a forwarding switch. Writing those of `all` and `default` changes others, so they come first. */
+function dependentsOf(path: string): readonly string[] {
+  const conf = `${path.slice(0, 'ipvN'.length)}/conf`;
+  return (switches[path] ?? []).flatMap((name) =>
+    [...new Set(['all', 'default', ...readdirSync(`/proc/sys/net/${conf}`)])].map((each) => `${conf}/${each}/${name}`),
+  );
+}
+
+/** The interfaces with routes in the family of a setting, apart from link-local and multicast routes. */
+function routedInterfaces(path: string): readonly string[] {
+  const isIPv6 = path.startsWith('ipv6');
+  const lines = readFileSync(`/proc/self/net/${isIPv6 ? 'ipv6_route' : 'route'}`, 'utf8')
+    .trim()
+    .split('\n');
+  const routes = isIPv6 ? lines.filter((line) => !/^(fe80|ff)/.test(line)) : lines.slice(1);
+  return [...new Set(routes.map((line) => line.split(/\s+/).at(isIPv6 ? -1 : 0) ?? ''))];
+}
+
+/** To be called before a setting of the node is written. @param setting its path below /proc/sys */
+export function rememberSetting(folder: string, setting: string, log: Log): void {
+  const path = setting.replace(/^net\//, '');
+  try {
+    const originals = readOriginals(folder);
+    if (originals[path]) return;
+    const values = Object.fromEntries([path, ...dependentsOf(path)].map((each) => [each, readSetting(each)]));
+    const original = { values, ...(switches[path] && { routed: routedInterfaces(path) }) };
+    writeFileSync(`${fileIn(folder)}.new`, JSON.stringify({ ...originals, [path]: original }));
+    renameSync(`${fileIn(folder)}.new`, fileIn(folder));
+  } catch (error) {
+    log.warn('cannot remember a setting, so the uninstallation will not restore it', { setting, error });
+  }
+}
+
+/** To be called when the agent's own interfaces are gone. Forwarding stays on if the other plugin may have begun to rely on it. */
+export async function restoreSettings(folder: string, log: Log): Promise<void> {
+  for (const [path, { values, routed }] of Object.entries(readOriginals(folder))) {
+    const interfaces = routed ? routedInterfaces(path).filter((name) => !routed.includes(name)) : [];
+    if (interfaces.length > 0) {
+      log.info('forwarding stays on, because the node has routes through new interfaces', { path, interfaces });
+      continue;
+    }
+    for (const [each, value] of Object.entries(values)) await setSysctl(each, value);
+    // Newer interfaces have inherited the agent's default.
+    if (values['ipv6/conf/default/accept_ra'] === 1)
+      for (const each of dependentsOf(path))
+        if (each.endsWith('/accept_ra') && !(each in values) && readSetting(each) === 2) await setSysctl(each, 1);
+  }
+}

@@ -1,0 +1,50 @@
+/** Takes our plugin out of another plugin's list without failing a pod. */
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type ConfFolder, namesIn } from './conf-folder.ts';
+import { uninstallingName } from './drop-ins.ts';
+
+/** Milliseconds between two checks, without a slow call, and in all. The kubelet gives up on a sandbox after four minutes. */
+const times = { poll: 250, quiet: 3_000, max: 240_000 } as const;
+
+/** Whether an agent of the secondary role has worked on this node. The folder of the marks is the last that the uninstallation removes. */
+export const wasBeside = async (folder: ConfFolder): Promise<boolean> =>
+  existsSync(folder.marks) || (await folder.networks()).length > 0;
+
+/** From now on no pod waits for the agent. */
+export async function leaveLists(folder: ConfFolder, stateDirectory: string): Promise<void> {
+  await mkdir(stateDirectory, { recursive: true, mode: 0o700 });
+  await writeFile(join(stateDirectory, uninstallingName), '');
+  await folder.setMarks([]);
+  await folder.removeDropIns();
+}
+
+/**
+ * Resolves when the runtime no longer needs our executable. An operation that began before the reload runs it after the other plugin, however
+ * long that one takes. A busy node always runs some plugin, so only calls that are seen twice count.
+ */
+export async function awaitRunningCalls(folder: ConfFolder, signal: AbortSignal): Promise<void> {
+  const types = new Set((await folder.files()).flatMap((file) => file.types));
+  const start = performance.now();
+  let quietSince = start;
+  let before: readonly string[] = [];
+  while (performance.now() < Math.min(quietSince + times.quiet, start + times.max)) {
+    const now = await processesOf(types);
+    if (now.some((pid) => before.includes(pid))) quietSince = performance.now();
+    before = now;
+    await delay(times.poll, undefined, { signal });
+  }
+}
+
+/** A runtime passes no arguments, so the plugin's path ends the command line, also that of a script. */
+async function processesOf(types: ReadonlySet<string>): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const pid of (await namesIn('/proc')).filter((name) => /^\d+$/.test(name))) {
+    const words = (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')).split('\0').slice(0, -1);
+    const path = words.at(-1) ?? '';
+    if (words.length <= 2 && path.startsWith('/') && types.has(basename(path))) found.push(pid);
+  }
+  return found;
+}

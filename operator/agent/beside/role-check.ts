@@ -1,0 +1,33 @@
+/** Keeps an agent with the wrong `--role` from starting. As the primary plugin, it would replace the other plugin's configuration and kube-proxy. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
+import type { KubeClient } from '../../../src/kube/index.ts';
+import { type Role, roleHas, roleMismatch } from '../../../src/model/role.ts';
+import { ConfFolder } from './conf-folder.ts';
+import { wasBeside } from './removal.ts';
+
+/** Milliseconds for an answer, and between two questions. The agent may have to repair the way to the API server, so it does not wait longer. */
+const INTERVAL_MS = 2_000;
+
+/** Resolves when neither the node's files nor the NetworkConfig contradict the role. @param onWaiting called with each new reason */
+export async function awaitOwnRole(
+  role: Role,
+  confDirectory: string,
+  client: Pick<KubeClient, 'get'>,
+  onWaiting: (reason: string) => void,
+): Promise<void> {
+  const folder = new ConfFolder(confDirectory);
+  const ofNode = `Subnetes changes nothing, because it was started with --role=${role} on a node where it has run beside another network plugin. Apply the installation's manifests again with the role Secondary, or uninstall Subnetes first. On a node from another cluster, delete ${folder.marks} and ${folder.path}/*/90-subnetes.conf.`;
+  let ofCluster: string | undefined;
+  let told: string | undefined;
+  for (; ; await delay(INTERVAL_MS)) {
+    const config = await client
+      .get<NetworkConfig>(kinds.NetworkConfig, { name: defaultName }, { deadlineMs: INTERVAL_MS })
+      .catch(() => undefined);
+    if (config) ofCluster = roleMismatch(role, config.spec)?.message;
+    const reason = ofCluster ?? (!roleHas(role, 'dropIn') && (await wasBeside(folder)) ? ofNode : undefined);
+    if (reason === undefined) return;
+    if (reason !== told) onWaiting(reason);
+    told = reason;
+  }
+}

@@ -1,0 +1,140 @@
+// The plugin beside another network plugin. The runtime then starts it for every pod of the node, and a failure also fails the other
+// plugin's work. So only an ADD can fail here, and only for a pod that may have asked for one of our interfaces.
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+const (
+	// The agent creates this file beside the executable. The configuration can't name the role: users write it for Multus.
+	roleFile = ".subnetes-secondary"
+	// Above the agent's own limit of 10 s, so that the pod's event gets the agent's explanation.
+	besideAddTimeout = 12 * time.Second
+	besideDelTimeout = 2 * time.Second
+	// How long an ADD goes on after the runtime's configuration has changed.
+	reloadGrace = 2 * time.Second
+	reloadPoll  = 250 * time.Millisecond
+	// All that the agent needs of a drop-in. An agent of the primary role refuses "prevResult", so it never replaces the other plugin's eth0.
+	chainedConfig = `{"cniVersion":"1.0.0","chained":true,"prevResult":{}}`
+)
+
+func isBeside(config map[string]json.RawMessage) bool {
+	return config["marks"] != nil || exists(filepath.Join(filepath.Dir(os.Args[0]), roleFile))
+}
+
+func exists(path string) bool {
+	_, err := os.Lstat(path)
+	return err == nil
+}
+
+// Answers a call through the drop-in file, or one from Multus. The agent itself releases the ports whose DEL it has missed.
+func beside(command, version string, config map[string]json.RawMessage, stdin []byte) ([]byte, int) {
+	if config["marks"] != nil {
+		return chained(command, version, config)
+	}
+	if command == "ADD" {
+		got, err := agentOf(config).ask(command, requestLine(command, stdin), besideAddTimeout)
+		if err != nil {
+			return errorOutput(version, err), 1
+		}
+		return got.Output, *got.ExitStatus
+	}
+	if command == "DEL" && config["attachment"] != nil {
+		agentOf(config).ask(command, requestLine(command, stdin), besideDelTimeout)
+	}
+	return nil, 0
+}
+
+// The result of ADD is the other plugin's, byte for byte, so it is right in every version of the specification.
+func chained(command, version string, config map[string]json.RawMessage) ([]byte, int) {
+	marks := text(config["marks"], "")
+	mark := markOf(marks, os.Getenv("CNI_ARGS"))
+	isMarked := os.Getenv("CNI_IFNAME") == "eth0" && exists(mark)
+	if command == "DEL" && isMarked {
+		agentOf(config).ask(command, requestLine(command, []byte(chainedConfig)), besideDelTimeout)
+	}
+	if command != "ADD" {
+		return nil, 0
+	}
+	if isMarked {
+		// An uninstallation may remove the mark while the agent is being asked.
+		if refusal := addInterfaces(agentOf(config), version, filepath.Dir(marks), mark); refusal != nil && exists(mark) {
+			return refusal, 1
+		}
+	}
+	if result := config["prevResult"]; len(result) > 0 && result[0] == '{' {
+		return result, 0
+	}
+	empty, _ := json.Marshal(map[string]string{"cniVersion": version})
+	return empty, 0
+}
+
+// The path of the file that marks the pod's namespace; empty if CNI_ARGS names no valid namespace.
+func markOf(marks, args string) string {
+	namespace := ""
+	for _, pair := range strings.Split(args, ";") {
+		if value, found := strings.CutPrefix(pair, "K8S_POD_NAMESPACE="); found {
+			namespace = value
+		}
+	}
+	if !filepath.IsAbs(marks) || namespace == "" || strings.ContainsAny(namespace, "./") {
+		return ""
+	}
+	return filepath.Join(marks, namespace)
+}
+
+// Asks the agent for the pod's interfaces. Returns the error to print, or nil.
+//
+// containerd reloads its configuration only when no ADD runs, and starts no other pod while it waits for that. So a slow ADD gives way.
+func addInterfaces(a agent, version, confFolder, mark string) []byte {
+	refusals := make(chan []byte, 2)
+	before := folderState(confFolder)
+	go func() {
+		for folderState(confFolder) == before {
+			time.Sleep(reloadPoll)
+		}
+		time.Sleep(reloadGrace)
+		message := "the Subnetes agent on node " + a.node + " has not answered yet, and the container runtime must reload its CNI configuration first"
+		refusals <- errorOutput(version, &failure{Code: tryAgainLater, Msg: message})
+	}()
+	go func() {
+		got, err := a.ask("ADD", requestLine("ADD", []byte(chainedConfig)), besideAddTimeout)
+		told := &failure{Code: tryAgainLater, Msg: "the Subnetes agent refused the pod"}
+		switch {
+		case err != nil:
+			told = err.(*failure)
+			told.Msg += ", and the pod's namespace has a NetworkAttachment. Start the agent. If Subnetes was removed, delete " + mark
+		case *got.ExitStatus == 0:
+			refusals <- nil
+			return
+		default:
+			json.Unmarshal(got.Output, told)
+		}
+		refusals <- errorOutput(version, told)
+	}()
+	return <-refusals
+}
+
+// A text that changes when a file directly in the folder is created, written or removed.
+func folderState(folder string) string {
+	names := []string{"."}
+	entries, _ := os.ReadDir(folder)
+	for _, entry := range entries {
+		if !entry.IsDir() {
+			names = append(names, entry.Name())
+		}
+	}
+	var state strings.Builder
+	for _, name := range names {
+		if info, err := os.Stat(filepath.Join(folder, name)); err == nil {
+			fmt.Fprintln(&state, name, info.ModTime().UnixNano())
+		}
+	}
+	return state.String()
+}

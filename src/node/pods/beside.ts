@@ -1,0 +1,54 @@
+/** What the pods of a node need when another network plugin gives them eth0. */
+import { hasFeature } from '../../model/role.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
+import { remark } from '../../model/verdict.ts';
+import { asNetwork } from '../../net/text.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { isOnRequest } from '../../topology/attachments/attachments.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
+
+/** The namespaces whose pods may get an interface at their start. Only for these does the CNI plugin contact the agent. */
+export const markedNamespaces: Derivation<AgentInputs, readonly string[]> = {
+  name: 'markedNamespaces',
+  compute(world) {
+    const attachments = world
+      .all('NetworkAttachment')
+      .map((key) => world.get('NetworkAttachment', key)!)
+      .filter((each) => !each.meta.deleting && !isOnRequest(each) && !refusalOf(world, 'NetworkAttachment', each));
+    return [...new Set(attachments.map(({ meta }) => meta.namespace))].sort();
+  },
+};
+
+/** What a pod must still reach through eth0 when one of our interfaces takes its default route. */
+export function clusterDestinations(world: World<AgentInputs>): readonly string[] {
+  const { podCidrs = [], serviceCidrs = [] } = configOf(world)?.spec ?? {};
+  // Cilium replaces a ClusterIP by its endpoint before the pod's kernel chooses the route, and an endpoint can be a node.
+  const hosts = [
+    ...world.all('Node').flatMap((name) => world.get('Node', name)?.internalAddresses ?? []),
+    ...world.derive(apiServerAddresses, ''),
+    ...(world.get('Host', local)?.dnsCacheAddresses ?? []),
+  ];
+  return [...new Set([...podCidrs, ...serviceCidrs, ...hosts.map(asNetwork)])];
+}
+
+/** Reports whether the runtime calls our plugin. A cluster that uses only Multus needs no drop-in, so its nodes stay Ready without one. */
+export const dropInHealth: NodeFeature = {
+  isChecked: (world) => !hasFeature(world, 'dropIn') || world.get('DropIn', local) !== undefined,
+  status(world) {
+    const facts = world.get('DropIn', local);
+    return facts ? { dropIn: facts.problem ? 'Unsupported' : 'Installed' } : {};
+  },
+  *findings(world, node) {
+    const problem = world.get('DropIn', local)?.problem;
+    if (!problem) return;
+    const alternative = problem.isFault
+      ? ''
+      : ' Write provision: OnRequest, and request the interfaces through Multus.';
+    const message = `Pods on node ${node} start without the interfaces of NetworkAttachments with provision: WithPod, because ${problem.cause}${alternative}`;
+    const matters = problem.isFault || world.derive(markedNamespaces, '').length > 0;
+    yield matters ? { reason: 'DropInUnsupported', message } : remark(message);
+  },
+};
