@@ -1,6 +1,7 @@
 /** The endpoints that new TCP connections to Services can get. */
 
 import type { Inputs } from '../../model/facts.ts';
+import { servesService } from '../../model/served-services.ts';
 import { type ByService, byService } from '../../model/service-shards.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -9,7 +10,10 @@ import { withRelayedRoutes } from '../services/relayed-routes.ts';
 /** The endpoints as `address:port`, by Service. */
 export type TcpEndpoints = ByService<ReadonlySet<string>>;
 
-export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => world.derive(ofService, key));
+export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => {
+  const service = world.get('Service', key);
+  return service && servesService(world, service) ? world.derive(ofService, key) : undefined;
+});
 
 /** The endpoints that some Service has lost. */
 export function* removedTcpEndpoints(before: TcpEndpoints, now: TcpEndpoints): Iterable<string> {

@@ -1,6 +1,8 @@
 /** DPDK as the agent sees it: what it asks of the bundled Open vSwitch, and what it reports. The pods do the rest (operator/ovn/steps/dpdk.ts). */
 import type { NodeNetworkDPDKStatus } from '../../api/index.ts';
 import { type DpdkProblem, type DpdkSettings, dpdkProgram, dpdkRestart, dpdkText, parsed } from '../../model/dpdk.ts';
+import { hasFeature } from '../../model/role.ts';
+import { refusalOf } from '../../model/role-refusals.ts';
 import type { Finding } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { encryptionState, isEncryptionWanted } from '../../topology/encryption/state.ts';
@@ -8,7 +10,7 @@ import { type AgentInputs, local } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
 
 const specText = (world: World<AgentInputs>, node: string): string | undefined =>
-  dpdkText(world.get('NodeNetwork', node)?.spec ?? {});
+  hasFeature(world, 'dpdk') ? dpdkText(world.get('NodeNetwork', node)?.spec ?? {}) : undefined;
 
 /** Why the node does not begin to use DPDK. One that uses it keeps it. */
 function obstacle(world: World<AgentInputs>, node: string): string | undefined {
@@ -92,6 +94,8 @@ export function switchedDatapath(facts: AgentInputs['OpenVSwitch'] | undefined):
 export const dpdkHealth: NodeFeature = {
   status: (world) => ({ dpdk: dpdkStatus(world) }),
   *findings(world, node) {
+    const own = world.get('NodeNetwork', node);
+    yield own && refusalOf(world, 'NodeNetwork', own);
     yield dpdkFinding(world, node);
     const restart = dpdkRestartNote(world, node);
     if (restart !== undefined) yield { reason: 'RestartNeeded', message: restart };

@@ -12,7 +12,7 @@ import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
 import { hasFeature } from '../../model/role.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
 import { parseAddress } from '../../net/address.ts';
-import { formatCidr, parseCidrs, formatCidr, isWithin, networkOfOne } from '../../net/cidr.ts';
+import { formatCidr, isWithin, networkOfOne, parseCidrs } from '../../net/cidr.ts';
 import { innerRange } from '../../net/cluster-link.ts';
 import { internalRanges, wireGuardAddress } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -93,7 +93,12 @@ export function routedUplinksKernel(
   const closed = inwardAddresses(world, node);
   return (
     host?.routes &&
-    new Map(all.map((each) => [each.network, uplinkObjects(each, guardOf(world, each.device, closed), host.datapath === 'Userspace')]))
+    new Map(
+      all.map((each) => [
+        each.network,
+        uplinkObjects(each, guardOf(world, each.device, closed), host.datapath === 'Userspace'),
+      ]),
+    )
   );
 }
 
@@ -127,7 +132,7 @@ function uplinkObjects(
   const mac = `0a:5b:${createHash('sha256').update(network).digest('hex').slice(0, 8).match(/../g)!.join(':')}`;
   return [
     { kind: 'Veth', name: own, peer: port, mac },
-guard,
+    guard,
     ...forwarding,
     // A Gateway answers before the node has a route to it.
     sysctl(`net/ipv4/conf/${own}/rp_filter`, 2),
@@ -142,7 +147,7 @@ guard,
 
 /** The uplink leads into the node's routing, which has routes into Vpcs. Pods behind a Gateway must use them only for Services. */
 function guardOf(world: World<AgentInputs>, device: string, closed: readonly string[]): Table {
-const foreignPods = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
+  const foreignPods = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
   const from = `iifname "${device}"`;
   return table(`subnetes-${device}`, [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
@@ -150,7 +155,7 @@ const foreignPods = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configO
       `${from} ct status dnat accept`,
       `${from} oifname "ovn*" drop`,
       `${from} oifname ${cablesOf(world)} drop`,
-...foreignPods.map((range) => `${from} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`),
+      ...foreignPods.map((range) => `${from} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`),
     ]),
     // The node has these addresses only as a router. No firewall of the fabric would see connections to its servers there.
     ...chain('input', 'type filter hook input priority filter; policy accept;', [

@@ -1,9 +1,10 @@
 // A cluster in which the reference plugins ptp and host-local give pods eth0, and Subnetes has the secondary role. Nothing serves ClusterIPs.
-
+import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DebianPrograms } from '../../../tools/debian-programs.ts';
+import { subnet } from '../expect/objects.ts';
 import { eventually } from '../packets/traffic.ts';
 import type { Bed } from './bed.ts';
 import type { BedNode } from './bed-node.ts';
@@ -99,4 +100,26 @@ export async function addressesOn({ from }: Pick<RunningPod, 'from'>, ifname = '
   return [...stdout.matchAll(/^\d+: (\S+) +inet6? ([^/]+)/gm)].flatMap(([, name, address]) =>
     name === ifname ? address! : [],
   );
+}
+
+/** A NetworkAttachment of net1 in Subnet `red`, for the pods of namespace `shop` whose label `app` has its name. */
+export const attachment = (name: string, spec: object = {}) => ({
+  apiVersion: 'subnetes.io/v1alpha1',
+  kind: 'NetworkAttachment',
+  metadata: { name, namespace: 'shop' },
+  spec: { podSelector: { matchLabels: { app: name } }, interface: 'net1', subnet: 'red', ...spec },
+});
+
+/** That Subnet, in the Vpc `red`. */
+export const redSubnet = (spec: object = {}) =>
+  subnet('red', 'red', ['10.70.1.0/24', 'fd70:1::/64'], { allowedNamespaces: { from: 'All' }, ...spec });
+
+/** Waits for a warning about a pod. */
+export async function awaitWarning(cluster: Cluster, pod: string, pattern: RegExp): Promise<void> {
+  const query = ['get', 'events', '-n', 'shop', `--field-selector=involvedObject.name=${pod},type=Warning`];
+  let messages = '';
+  await eventually(`a warning about pod ${pod}`, 60, async () => {
+    messages = await cluster.kubectl(...query, '-o', 'jsonpath={.items[*].message}');
+    return pattern.test(messages);
+  }).catch(() => assert.match(messages, pattern));
 }

@@ -1,7 +1,8 @@
 // The routes of a pod whose second interface comes while it runs, in a real network namespace.
 import assert from 'node:assert/strict';
 import { hostInterfaceName } from '../../../../operator/agent/host/host-interface-name.ts';
-import { routeAnother } from '../../../../operator/agent/pods/interface-routes.ts';
+import { keepForeignRoutes } from '../../../../operator/agent/pods/foreign-routes.ts';
+import { routeAnother, routeInterfaces } from '../../../../operator/agent/pods/interface-routes.ts';
 import { createPodLink, type PodLink, removeHostInterface } from '../../../../operator/agent/pods/pod-link.ts';
 import { applyOnce } from '../../../support/operator/agent/kernel/apply-once.ts';
 import { makeNetns, type TestNetns } from '../../../support/operator/agent/netns.ts';
@@ -53,6 +54,48 @@ describe('a second interface on request', () => {
     }
     assert.match(way('10.1.0.5', '203.0.113.9'), /via 10\.1\.0\.1 dev eth0/);
     assert.match(way('10.2.0.5', '203.0.113.9'), /via 10\.2\.0\.1 dev net1/);
+  });
+
+  for (const isAtOnce of [true, false])
+    it(`leaves a destination to the earlier interface, when they come ${isAtOnce ? 'together' : 'one by one'}`, async () => {
+      const hostInterface = hostInterfaceName({ containerId: netns.name, ifname: 'net2' });
+      const third = {
+        ...links[1]!,
+        ifname: 'net2',
+        hostInterface,
+        addresses: [{ cidr: '10.3.0.5/24', gateway: '10.3.0.1' }],
+      };
+      links = [...links, third];
+      await createPodLink(third, 'System');
+      const routes = ['0.0.0.0/0', '192.0.2.7/32'].map((destination) => ({ destination }));
+      const [eth0, ...others] = links.map((link, index) => ({ ...link, routes: index === 0 ? [] : routes }));
+      if (isAtOnce) await routeInterfaces(netns.path, [eth0!, ...others]);
+      else for (const each of others) await routeAnother(netns.path, eth0, each);
+      for (const address of ['192.0.2.7', '203.0.113.9']) {
+        assert.match(netns.exec('ip', 'route', 'get', address), /dev net1/);
+        assert.match(way('10.3.0.5', address), /dev net2/);
+      }
+    });
+
+  it("takes the default route of another plugin's eth0, but neither its replies nor the cluster's destinations", async () => {
+    // The gateway of Calico, and the route MTU of Cilium.
+    netns.exec('ip', 'route', 'add', '169.254.1.1', 'dev', 'eth0');
+    netns.exec('ip', 'route', 'replace', 'default', 'via', '169.254.1.1', 'mtu', '1350');
+    const routes = ['0.0.0.0/0', '::/0', '10.96.0.81/32'].map((destination) => ({ destination }));
+    const net1 = { ...links[1]!, routes };
+    const cluster = ['10.96.0.0/16', 'fd96::/108', '172.30.0.11/32', '10.2.0.11/32'];
+    for (let count = 0; count < 2; count++) {
+      await keepForeignRoutes(netns.path, net1, cluster, new AbortController().signal);
+      await routeAnother(netns.path, 'foreign', net1);
+    }
+    const deviceTo = (address: string) => /dev (\S+)/.exec(netns.exec('ip', 'route', 'get', address))?.[1];
+    for (const address of ['10.96.0.1', 'fd96::1', '172.30.0.11']) assert.equal(deviceTo(address), 'eth0', address);
+    for (const address of ['10.96.0.81', '10.2.0.11', '203.0.113.9', '2001:db8::9'])
+      assert.equal(deviceTo(address), 'net1', address);
+    for (const client of ['203.0.113.9', '10.2.0.9'])
+      assert.match(way('10.1.0.5', client), /via 169\.254\.1\.1 dev eth0.*mtu 1350/s);
+    assert.match(way('fd01::5', '2001:db8::9'), /via fd01::1 dev eth0/);
+    assert.match(way('10.1.0.5', '127.0.0.1'), /^local/, 'a redirect to a sidecar');
   });
 
   it('goes, and eth0 on a physical network still learns the way to new Subnets', async () => {

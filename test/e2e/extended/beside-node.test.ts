@@ -1,0 +1,156 @@
+// What a node does beside another network plugin: links for cluster Services and egress, requests of Multus, and the wrong role.
+import assert from 'node:assert/strict';
+import { readdir } from 'node:fs/promises';
+import {
+  addressesOn,
+  attachment,
+  awaitMarks,
+  awaitWarning,
+  redSubnet,
+  referenceFile,
+  upBeside,
+} from '../../support/bed/beside.ts';
+import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
+import { nodeGateway, publicHost, untilAnswers } from '../../support/bed/twin-tenants.ts';
+import { endpointSlices, service, vpc } from '../../support/expect/objects.ts';
+import { assertBlocked, tcp } from '../../support/packets/blocked.ts';
+import { assertReaches, eventually, serveUdp } from '../../support/packets/traffic.ts';
+import { UdpClient } from '../../support/packets/udp-client.ts';
+import { serveWhoAsks, untilSeen } from '../../support/packets/who-asks.ts';
+
+describe('a node beside another network plugin', function () {
+  this.timeout(180_000);
+  const ports = ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), protocol, port: 53 }));
+  const targetPorts = ports.map((each) => ({ ...each, port: 5353 }));
+  const clusterServices = [{ namespace: 'default', name: 'dns' }];
+  let cluster: Cluster;
+  let servers: RunningPod[];
+  let clusterIPs: string[];
+  /** Has only an interface in the Vpc, like a virtual machine. */
+  let guest: RunningPod;
+  const run = (name: string, app: string, node = 'n1') =>
+    cluster.runPod(name, { namespace: 'shop', node, labels: { app } });
+  const shell = async (line: string) => (await cluster.fromNode('n1')('sh', ['-c', line])).stdout;
+  const useEndpoints = (pods: RunningPod[]) => cluster.apply(...endpointSlices('dns', 'default', targetPorts, pods));
+
+  before(async () => {
+    cluster = await upBeside({ external: true, dualStack: true });
+    await cluster.namespaces('shop');
+    const routes = [{ destination: '0.0.0.0/0' }, { destination: '::/0' }];
+    await cluster.apply(
+      vpc('red'),
+      redSubnet(),
+      attachment('db'),
+      attachment('vm', { provision: 'OnRequest', routes }),
+      service('dns', 'default', ports, { type: 'NodePort' }),
+    );
+    await awaitMarks(cluster, 'shop');
+    servers = await Promise.all(['n1', 'n2'].map((node) => cluster.runPod(`on-${node}`, { node })));
+    for (const pod of servers) {
+      await cluster.serve(pod, 5353);
+      await serveUdp(cluster.bed.manifest, pod.netns, 5353, pod.name);
+    }
+    await useEndpoints(servers);
+    clusterIPs = JSON.parse(await cluster.kubectl('get', 'service/dns', '-o', 'jsonpath={.spec.clusterIPs}'));
+  });
+
+  after(() => cluster?.down());
+
+  it("has no table and no port for the other proxy's Services", async () => {
+    assert.doesNotMatch(await shell('nft list tables; ss -Hltn'), /subnetes-services|:10256/);
+  });
+
+  it('adds an interface when Multus asks for it', async () => {
+    guest = await run('vm', 'vm');
+    assert.deepEqual(await addressesOn(guest), []);
+    const result = await cluster.runners.get('n1')!.addInterface('shop', 'vm', 'pod16477688c0e', { attachment: 'vm' });
+    assert.match(result!.ips![0]!.address, /^10\.70\.1\./);
+    await guest.from('ip', ['link', 'set', 'eth0', 'down']);
+    for (const address of await addressesOn(await run('db', 'db', 'n2'))) await assertReaches(guest.from, address);
+  });
+
+  it('chooses the endpoints of cluster Services without a Service proxy, behind a closed firewall', async () => {
+    await shell(
+      `nft 'add table inet wall; add chain inet wall forward { type filter hook forward priority 0; policy drop; }'`,
+    );
+    await cluster.apply(vpc('red', { clusterServices }));
+    for (const { name } of servers) await untilAnswers(guest.from, clusterIPs, 53, name);
+    await shell('nft delete table inet wall');
+    assert.doesNotMatch(
+      await shell('ip -o address show scope global'),
+      /^\d+: (?!cni|veth|br-phy|eth0)/m,
+      'Calico skips the link',
+    );
+  });
+
+  it('moves a UDP flow away from a removed endpoint', async () => {
+    const client = new UdpClient(guest.netns, clusterIPs[0]!, 53);
+    try {
+      const first = await eventually('an answer', 20, async () => client.answer);
+      await useEndpoints(servers.filter(({ name }) => name !== first));
+      await eventually('the other endpoint answers', 10, async () => client.answer !== first);
+    } finally {
+      await client.stop();
+    }
+    await useEndpoints(servers);
+  });
+
+  it("lets a Vpc out through its own node and through a Gateway, but not to the other plugin's pods", async () => {
+    const { netns } = cluster.bed.external.underlayHost;
+    await serveWhoAsks(cluster.bed.manifest, netns, 7000);
+    await cluster.apply(vpc('red', { clusterServices, allowedPrivateCidrs: ['0.0.0.0/0', '::/0'] }));
+    const ways = {
+      n1: [redSubnet({ egress: { mode: 'Distributed' } })],
+      n2: [redSubnet(), nodeGateway('red', 'red', { nodes: ['n2'] })],
+    };
+    for (const [node, objects] of Object.entries(ways)) {
+      await cluster.apply(...objects);
+      const source = Object.values(cluster.bed.node(node).address);
+      await untilSeen(`leaves through ${node}`, 30, guest.from, { netns, addresses: publicHost, port: 7000 }, source);
+      for (const { name } of servers) await untilAnswers(guest.from, clusterIPs, 53, name);
+      for (const address of servers[1]!.addresses)
+        await assertBlocked(
+          "the other plugin's pod",
+          tcp(guest.from, address, 5353),
+          tcp(servers[0]!.from, address, 5353),
+        );
+    }
+  });
+
+  it('gives a pod all its interfaces or none', async () => {
+    const second = attachment('second', {
+      podSelector: { matchLabels: { app: 'two' } },
+      interface: 'net2',
+      subnet: 'later',
+    });
+    await cluster.apply(attachment('two', { priority: 1 }), second);
+    await cluster.createPod('two', { namespace: 'shop', node: 'n1', labels: { app: 'two' } });
+    await awaitWarning(cluster, 'two', /plugin type="subnetes" failed.*later/);
+    await cluster.apply({ ...redSubnet({ cidrs: ['10.70.2.0/24'] }), metadata: { name: 'later' } });
+    const pod = await cluster.pod('two', 'shop');
+    assert.deepEqual([(await addressesOn(pod)).length, (await addressesOn(pod, 'net2')).length], [2, 1]);
+  });
+
+  it('changes nothing when its agent is started in the primary role', async () => {
+    await cluster.agents.get('n1')!.kill();
+    const agent = await cluster.bed.startAgent('n1', { args: ['--role=Primary'] });
+    cluster.agents.set('n1', agent);
+    await eventually('the agent says why', 30, async () =>
+      JSON.stringify((await agent.get('/readyz')) ?? '').includes('--role=Primary'),
+    );
+    assert.deepEqual(await readdir(cluster.bed.node('n1').confDirectory), [referenceFile, 'reference', 'subnetes.d']);
+    assert.doesNotMatch(await shell('nft list tables; ss -Hltn'), /subnetes-services|:10256/);
+  });
+
+  it('lets pods that are not selected start without the controller and Open vSwitch', async () => {
+    await Promise.all([
+      cluster.controller.kill(),
+      cluster.agents.get('n1')!.kill(),
+      cluster.bed.node('n1').kill('ovsdb-server'),
+    ]);
+    cluster.agents.set('n1', await cluster.bed.startAgent('n1'));
+    await run('plain', 'other');
+    await cluster.createPod('waits', { namespace: 'shop', node: 'n1', labels: { app: 'db' } });
+    await awaitWarning(cluster, 'waits', /Open vSwitch/);
+  });
+});

@@ -1,0 +1,208 @@
+// The plugin's executable beside another plugin, and the files that make a runtime call it. A scripted agent answers.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { appendFile, copyFile, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { createServer, type Server } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { DropIns } from '../../../../operator/agent/beside/drop-ins.ts';
+import { installBeside } from '../../../../operator/agent/pods/plugin.ts';
+import { silentLog } from '../../../../src/log.ts';
+import type { AgentInputs } from '../../../../src/node/facts.ts';
+import { buildPlugin } from '../../../../tools/cni-plugin.ts';
+import { run } from '../../../../tools/command.ts';
+import '../../../support/fuzz/seed.ts';
+import { eventually } from '../../../support/packets/traffic.ts';
+import { callPlugin } from './plugin.ts';
+
+describe('the CNI plugin beside another one', function () {
+  this.timeout(120_000);
+  const prevResult = { cniVersion: '0.3.0', ips: [{ address: '10.244.0.5/24' }], unknown: ['<kept>'] };
+  const passed = { exitStatus: 0, output: prevResult, stderr: '' };
+  const silent = { ...passed, output: undefined };
+  const dropIn = 'conf/cbr0/90-subnetes.conf';
+  let built: string;
+  let folder: string;
+  let agent: Server;
+  let requests: string[];
+  /** `undefined` is a frozen agent. */
+  let reply: object | undefined;
+  let dropIns: DropIns;
+  let facts: AgentInputs['DropIn'] | undefined;
+  let config: object;
+  const at = (path: string) => join(folder, path);
+  const call = (command: string, namespace: string, fields: object = config, env = {}) =>
+    callPlugin(
+      at('bin/subnetes'),
+      { CNI_COMMAND: command, CNI_IFNAME: 'eth0', CNI_ARGS: `K8S_POD_NAMESPACE=${namespace}`, ...env },
+      JSON.stringify(fields),
+    );
+
+  async function restart(source = join(built, 'cni')): Promise<void> {
+    await dropIns?.stop();
+    facts = undefined;
+    dropIns = new DropIns({
+      node: 'n1',
+      confFolder: at('conf'),
+      binFolder: at('bin'),
+      source,
+      socket: at('cni.sock'),
+      root: folder,
+      runtime: () => '',
+      listenAgain: async () => {},
+      onFacts(now) {
+        facts = now;
+      },
+      log: silentLog,
+    });
+    await dropIns.start();
+  }
+
+  before(async () => {
+    built = await mkdtemp(join(tmpdir(), 'subnetes-cni-'));
+    await buildPlugin(join(built, 'cni'));
+    await copyFile(join(built, 'cni'), join(built, 'next'));
+    await appendFile(join(built, 'next'), 'another release');
+  });
+
+  after(() => rm(built, { recursive: true }));
+
+  beforeEach(async () => {
+    folder = await mkdtemp(join(built, 'node-'));
+    await run('mount', ['-t', 'tmpfs', '-o', 'size=32m', 'tmpfs', folder]);
+    for (const name of ['conf', 'bin']) await mkdir(at(name));
+    await writeFile(at('bin/flannel'), '');
+    await writeFile(
+      at('conf/10.conflist'),
+      '{"name": "cbr0", "cniVersion": "0.3.0", "plugins": [{"type": "flannel"}]}',
+    );
+    requests = [];
+    reply = { exitStatus: 0 };
+    agent = createServer((socket) =>
+      socket.on('data', (line) => {
+        requests.push(JSON.parse(String(line)).command);
+        if (reply) socket.end(`${JSON.stringify(reply)}\n`);
+      }),
+    ).listen(at('cni.sock'));
+    await restart();
+    dropIns.want(['shop']);
+    assert.deepEqual(await eventually('the files are written', 10, async () => facts), { problem: undefined });
+    config = { ...JSON.parse(await readFile(at(dropIn), 'utf8')), cniVersion: '0.3.0', prevResult };
+  });
+
+  afterEach(async () => {
+    await dropIns.stop();
+    agent.close();
+    await run('umount', ['--lazy', folder]);
+  });
+
+  it('asks the agent only for ADD and DEL of eth0 in a marked namespace', async () => {
+    assert.deepEqual(await call('ADD', 'shop', config, { CNI_IFNAME: 'eth1' }), passed);
+    for (const namespace of ['other', 'shop']) {
+      assert.deepEqual(await call('ADD', namespace), passed);
+      for (const command of ['DEL', 'CHECK', 'STATUS', 'GC']) assert.deepEqual(await call(command, namespace), silent);
+    }
+    assert.deepEqual(requests, ['ADD', 'DEL']);
+  });
+
+  it('fails only in ADD, also under Multus', async () => {
+    reply = { exitStatus: 1, output: { cniVersion: '1.0.0', code: 101, msg: 'the Subnet is full' } };
+    const definition = { type: 'subnetes', socket: at('cni.sock'), attachment: 'lan' };
+    for (const message of [/the Subnet is full/, /agent is not running/]) {
+      for (const fields of [config, definition]) {
+        const { exitStatus, output } = await call('ADD', 'shop', fields);
+        assert.equal(exitStatus, 1);
+        assert.match(String(output?.msg), message);
+        for (const command of ['DEL', 'CHECK', 'STATUS', 'GC'])
+          assert.deepEqual(await call(command, 'shop', fields), silent);
+      }
+      agent.close();
+    }
+  });
+
+  it('gives way to a reload of the runtime while the agent is frozen', async () => {
+    reply = undefined;
+    const add = call('ADD', 'shop');
+    await once(agent, 'connection');
+    await writeFile(at('conf/calico-kubeconfig'), 'a new token');
+    assert.deepEqual(await call('DEL', 'shop'), silent);
+    assert.match(String((await add).output?.msg), /must reload/);
+  });
+
+  it('passes the result on for any other namespace, whatever the input contains', async () => {
+    const args = fc.oneof(
+      fc.string(),
+      fc.constantFrom(
+        '',
+        '.',
+        '..',
+        '../subnetes.d/shop',
+        'shop/',
+        'x'.repeat(5000),
+        'a;K8S_POD_NAME=shop',
+        'shop;K8S_POD_NAMESPACE=a',
+      ),
+    );
+    const fields = fc.dictionary(
+      fc.constantFrom('cniVersion', 'name', 'node', 'marks', 'ipam', 'runtimeConfig', 'attachment'),
+      fc.jsonValue(),
+      { maxKeys: 3 },
+    );
+    await fc.assert(
+      fc.asyncProperty(args, fields, fc.dictionary(fc.string(), fc.jsonValue()), async (namespace, odd, result) => {
+        const outcome = await call('ADD', namespace, { ...config, ...odd, prevResult: result });
+        assert.deepEqual(outcome, { ...passed, output: JSON.parse(JSON.stringify(result)) });
+      }),
+      { numRuns: 200 },
+    );
+    assert.deepEqual((await call('ADD', 'other', { ...config, prevResult: null })).output, { cniVersion: '0.3.0' });
+    assert.deepEqual(requests, []);
+  });
+
+  it('answers a truncated configuration with an error object', async () => {
+    const text = JSON.stringify(config);
+    for (let length = 0; length < text.length; length += 17)
+      assert.equal(
+        (await callPlugin(at('bin/subnetes'), { CNI_COMMAND: 'ADD' }, text.slice(0, length))).output?.code,
+        6,
+      );
+  });
+
+  it('answers while it is replaced', async () => {
+    await dropIns.stop();
+    // The calls come from another process, as a runtime's do.
+    const script = 'until [ -e "$2" ]; do echo "$1" | CNI_COMMAND=ADD "$0" || exit; touch "$3"; done';
+    const calls = run('sh', ['-c', script, at('bin/subnetes'), JSON.stringify(config), at('done'), at('began')]);
+    await eventually('the calls have begun', 10, async () => existsSync(at('began')));
+    for (let round = 0; round < 20; round++)
+      assert.ok(await installBeside(join(built, round % 2 ? 'cni' : 'next'), at('bin')));
+    await writeFile(at('done'), '');
+    assert.deepEqual(new Set((await calls).stdout.trim().split('\n')), new Set([JSON.stringify(prevResult)]));
+  });
+
+  it('is restored before the API server answers, and the marks stay', async () => {
+    await dropIns.stop();
+    await writeFile(at('bin/subnetes'), '');
+    await restart();
+    await eventually('the executable is back', 10, async () => (await stat(at('bin/subnetes'))).size > 0);
+    assert.deepEqual(await readdir(at('conf/subnetes.d')), ['shop']);
+  });
+
+  it('keeps its old executable on a full disk, and leaves the list if it has none', async () => {
+    const fill = () => assert.rejects(appendFile(at('filler'), Buffer.alloc(32 << 20)), /ENOSPC/);
+    await fill();
+    await restart(join(built, 'next'));
+    dropIns.want(['shop', 'team']);
+    assert.deepEqual(await eventually('a report', 10, async () => facts), { problem: undefined });
+    await dropIns.stop();
+    assert.deepEqual(await call('ADD', 'other'), passed);
+    assert.deepEqual((await readdir(at('bin'))).sort(), ['.subnetes-secondary', 'flannel', 'subnetes']);
+    await rm(at('bin/subnetes'));
+    await fill();
+    await restart();
+    assert.match((await eventually('a problem', 10, async () => facts?.problem)).cause, /ENOSPC/);
+    assert.ok(!existsSync(at(dropIn)));
+  });
+});
