@@ -10,10 +10,7 @@ import { withRelayedRoutes } from '../services/relayed-routes.ts';
 /** The endpoints as `address:port`, by Service. */
 export type TcpEndpoints = ByService<ReadonlySet<string>>;
 
-export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => {
-  const service = world.get('Service', key);
-  return service && servesService(world, service) ? world.derive(ofService, key) : undefined;
-});
+export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => world.derive(ofService, key));
 
 /** The endpoints that some Service has lost. */
 export function* removedTcpEndpoints(before: TcpEndpoints, now: TcpEndpoints): Iterable<string> {
@@ -28,10 +25,13 @@ export function* removedTcpEndpoints(before: TcpEndpoints, now: TcpEndpoints): I
 
 const ofService: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'tcpEndpointsOfService',
-  compute: (world, key) =>
-    new Set(
+  compute(world, key) {
+    const service = world.get('Service', key);
+    if (!service || !servesService(world, service)) return new Set();
+    return new Set(
       withRelayedRoutes(world, key)
         .flatMap(({ protocol, cluster, local }) => (protocol === 'TCP' ? [...cluster, ...local] : []))
         .map(({ address, port }) => hostPort(address, port)),
-    ),
+    );
+  },
 };

@@ -53,7 +53,9 @@ export function untrackedTunnelsKernel(world: World<AgentInputs>, node: string):
   const family = tunnel && familyOf(tunnel.address);
   if (!tunnel || !family) return [];
   const check = world.get('Kernel', firewallCheck);
-  const services = world.derive(nodeServices, node);
+  const services = hasFeature(world, 'serviceProxy')
+    ? world.derive(nodeServices, node)
+    : { forwards: [], interfaces: [] };
   if (!check || !services) return undefined;
   const { address, port } = tunnel;
   // The node translates addresses only for tracked packets.

@@ -7,7 +7,6 @@
  */
 
 import { byAge, compare } from '../../model/precedence.ts';
-import { hasFeature } from '../../model/role.ts';
 import { byService, entriesOf } from '../../model/service-shards.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { isForwarded } from '../../topology/services/services.ts';
@@ -41,7 +40,7 @@ export interface NodeServices {
 /** The Services for which a node does anything. OVN alone serves most Services, and their changes end here. */
 const servedByNode = byService('servedByNode', (world: World<AgentInputs>, key, node) => {
   const service = world.get('Service', key);
-  if (!service || !isForwarded(service) || !hasFeature(world, 'serviceProxy')) return undefined;
+  if (!service || !isForwarded(service)) return undefined;
   const work = world.derive(serviceOnNode, node, key);
   const isServed = work.forwards.length > 0 || work.guards.length > 0 || work.healthCheck !== undefined;
   return isServed ? { meta: service.meta, work } : undefined;

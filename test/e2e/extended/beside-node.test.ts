@@ -36,12 +36,11 @@ describe('a node beside another network plugin', function () {
   before(async () => {
     cluster = await upBeside({ external: true, dualStack: true });
     await cluster.namespaces('shop');
-    const routes = [{ destination: '0.0.0.0/0' }, { destination: '::/0' }];
     await cluster.apply(
       vpc('red'),
       redSubnet(),
       attachment('db'),
-      attachment('vm', { provision: 'OnRequest', routes }),
+      attachment('vm', { provision: 'OnRequest' }),
       service('dns', 'default', ports, { type: 'NodePort' }),
     );
     await awaitMarks(cluster, 'shop');
@@ -66,6 +65,7 @@ describe('a node beside another network plugin', function () {
     const result = await cluster.runners.get('n1')!.addInterface('shop', 'vm', 'pod16477688c0e', { attachment: 'vm' });
     assert.match(result!.ips![0]!.address, /^10\.70\.1\./);
     await guest.from('ip', ['link', 'set', 'eth0', 'down']);
+    for (const { gateway } of result!.ips!) await guest.from('ip', ['route', 'add', 'default', 'via', gateway!]);
     for (const address of await addressesOn(await run('db', 'db', 'n2'))) await assertReaches(guest.from, address);
   });
 
@@ -101,7 +101,7 @@ describe('a node beside another network plugin', function () {
     await cluster.apply(vpc('red', { clusterServices, allowedPrivateCidrs: ['0.0.0.0/0', '::/0'] }));
     const ways = {
       n1: [redSubnet({ egress: { mode: 'Distributed' } })],
-      n2: [redSubnet(), nodeGateway('red', 'red', { nodes: ['n2'] })],
+      n2: [redSubnet(), nodeGateway('red', 'red', { replicas: 1, preferredNodes: ['n2'] })],
     };
     for (const [node, objects] of Object.entries(ways)) {
       await cluster.apply(...objects);
