@@ -147,7 +147,7 @@ spec:
                   maxItems: 8
                   items:
                     type: object
-                    description: One router, by exactly one of address, interface and defaultGateway.
+                    description: One router. Set exactly one of the fields address, interface and defaultGateway.
                     properties:
                       address:
                         type: string
@@ -230,7 +230,7 @@ spec:
                   maxItems: 32
                   items:
                     type: object
-                    description: What to announce, by exactly one of loadBalancerIPPool, subnet and cidr.
+                    description: The addresses to announce. Set exactly one of the fields loadBalancerIPPool, subnet and cidr.
                     properties:
                       loadBalancerIPPool:
                         type: string
@@ -242,7 +242,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       subnet:
                         type: string
-                        description: Announces the address ranges of this Subnet.
+                        description: Announces the address ranges of the named Subnet. If the Subnet provides the external addresses of Gateways (type External), the nodes announce only the individual addresses that are in use.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -483,7 +483,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
+                        description: "Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means the nodes that the BGPPeer selects. If a Service has externalTrafficPolicy: Local, only those that run its pods announce its address. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges."
                         enum:
                           - Nodes
                           - Gateways

@@ -160,7 +160,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
+                  description: What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the new connections that policies allow and the packets that policies drop, and spec.protocol must be IPFIX. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
@@ -180,7 +180,7 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: "The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1."
+                  description: "The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1 and the maximum is 65535. NetFlow counts every packet, so you cannot set this field for NetFlow."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:

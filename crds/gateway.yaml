@@ -141,7 +141,7 @@ spec:
                       x-kubernetes-list-type: set
                     bfd:
                       type: string
-                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses.
+                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first external address of the router's family (IPv4 or IPv6).
                       default: Disabled
                       enum:
                         - Enabled
@@ -167,7 +167,7 @@ spec:
                     - Distributed
                 placement:
                   type: object
-                  description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
+                  description: "Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                   default:
                     replicas: 2
                   properties:

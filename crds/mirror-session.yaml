@@ -184,7 +184,7 @@ spec:
                               message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                         key:
                           type: integer
-                          description: The GRE key.
+                          description: The GRE key. MirrorSessions that send to the same collector need different keys.
                           default: 0
                           minimum: 0
                           maximum: 4294967295

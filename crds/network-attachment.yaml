@@ -339,7 +339,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods for which another NetworkAttachment takes precedence, because it defines an interface with the same name.
+                      description: The number of selected pods that do not get the interface from this NetworkAttachment. Either another NetworkAttachment with the same interface name takes precedence, or the pod already has the maximum of 8 additional interfaces.
                       minimum: 0
               default:
                 conditions:

@@ -350,25 +350,25 @@ spec:
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: "How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect."
+                  description: "How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If the status field is absent too, the value is Legacy, which has neither of the two effects of Strict."
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
+                  description: Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If the status field is absent too, the value is Legacy.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+                  description: A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that a Deployment, ReplicaSet, ReplicationController, StatefulSet or DaemonSet will recreate it. The controller never evicts virtual machines, or pods in kube-system and subnetes-system. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
                   enum:
                     - Evict
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
+                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
                   enum:
                     - Enabled
                     - Disabled
@@ -385,7 +385,7 @@ spec:
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+                  description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. If you omit the field, the list is empty. In a new cluster, the command subnetes install adds the DNS Service to the list.
                   maxItems: 16
                   items:
                     type: object
@@ -830,7 +830,7 @@ spec:
                       maxLength: 32
                     rotation:
                       type: string
-                      description: The value of the annotation subnetes.io/rotate-keys that triggered the last key rotation.
+                      description: The last value of the annotation subnetes.io/rotate-keys that the controller has handled. Setting the annotation to a different value starts a key rotation. Keys also rotate automatically every 30 days.
                       maxLength: 253
                     mtu:
                       type: integer
@@ -1004,7 +1004,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
-                  description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time never cause an eviction, and stay Ready even if they have such pods.
+                  description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time cause no eviction unless you edit them later. They also stay Ready even if pods started before them and got the wrong network.
                   format: date-time
                 defaultsCreated:
                   type: boolean

@@ -474,6 +474,9 @@ spec:
                 bandwidthPlugin:
                   type: boolean
                   description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
+                agentAway:
+                  type: boolean
+                  description: True if the pod of the node's agent has not been ready for 30 seconds, so that Gateways leave the node. The controller writes this field only if the NetworkConfig has the role Secondary. In the role Primary, it sets the Node's condition NetworkUnavailable instead.
                 dropIn:
                   type: string
                   description: Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
@@ -657,7 +660,7 @@ spec:
                   maxItems: 8
                   items:
                     type: string
-                    description: A persistent fault. A missing BGP session affects only routed Gateways.
+                    description: "A persistent fault. A missing BGP session affects only Gateways whose ProviderNetwork has routed: true in its uplinks."
                     enum:
                       - SwitchDown
                       - TunnelsBroken

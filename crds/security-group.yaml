@@ -121,7 +121,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interfaces:
                   type: array
-                  description: Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
+                  description: Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0. If Subnetes runs beside another network plugin, the default is all additional interfaces, and eth0 is refused.
                   minItems: 1
                   maxItems: 8
                   items:

@@ -179,7 +179,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
+                  description: The addresses of the Subnet's router, at most one of each family. By default, the router gets the first usable address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -239,7 +239,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool can list IPv4 addresses, IPv6 addresses or both. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -519,7 +519,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses.
+                  description: Decides which Subnet is the first choice if several Subnets select a pod. A Subnet with a podSelector comes before a Subnet without one, whatever their priorities. Otherwise the smaller priority wins, and at equal priority the older Subnet wins.
                   default: 500
                   minimum: 0
                   maximum: 1000
@@ -618,7 +618,7 @@ spec:
                   properties:
                     namespaceSelector:
                       type: object
-                      description: The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
+                      description: The namespaces that may create virtual IPs. The Subnet's allowedNamespaces must permit these namespaces too. {} selects all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -753,7 +753,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise.
+                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment). In other Vpcs, Auto lets a pod reach the outside only through a floating IP or an Egress object. None blocks these two paths as well.
                       default: Auto
                       enum:
                         - Auto
@@ -831,13 +831,13 @@ spec:
                       message: "snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions"
                 isolation:
                   type: object
-                  description: Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
+                  description: Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too.
                   default:
                     mode: Open
                   properties:
                     mode:
                       type: string
-                      description: With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet.
+                      description: With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom, and nodes that have a route to the Subnet, may connect from outside the Subnet.
                       default: Open
                       enum:
                         - Open
@@ -852,7 +852,7 @@ spec:
                         properties:
                           subnet:
                             type: string
-                            description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+                            description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -906,7 +906,7 @@ spec:
                             x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                           - rule: has(self.subnet) != has(self.cidr)
-                            message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
+                            message: write exactly one of subnet (a Subnet of the same Vpc or of a peered Vpc) and cidr (a range)
                       x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0
@@ -933,7 +933,7 @@ spec:
                       maximum: 31536000
                     dnsServers:
                       type: array
-                      description: The DNS servers that DHCP announces, in order of preference.
+                      description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
                       maxItems: 4
                       items:
                         type: string
@@ -980,7 +980,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 evpn:
                   type: object
-                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
+                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. EVPN needs OVN 26.03 or later, and Geneve tunnels between the nodes. You must also list the Subnet in spec.announce of a BGPPeer, and list the addresses of the fabric's hosts in the Subnet's spec.excludes.
                   properties:
                     vni:
                       type: integer
@@ -997,7 +997,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements.
+                      description: With Stateful or Stateless, the Subnet sends router advertisements, and virtual machines get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements.
                       default: Disabled
                       enum:
                         - Disabled
@@ -1201,7 +1201,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: "How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or not at all (None)."
+                      description: "How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or by neither path (None). If the status is None and spec.egress.mode is Auto, pods can still use floating IPs and Egress objects."
                       enum:
                         - Distributed
                         - Centralized

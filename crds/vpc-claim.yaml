@@ -67,7 +67,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+                  description: "The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional."
                   minItems: 1
                   maxItems: 16
                   items:
@@ -183,7 +183,7 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
                         enum:
                           - Gateway
                           - Nodes
@@ -351,7 +351,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
+                            description: The address of the pods' default gateway in each range. The default is the first usable address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -746,7 +746,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
+                            description: The address of the pods' default gateway in each range. The default is the first usable address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -768,7 +768,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+                      description: "The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional."
                       minItems: 1
                       maxItems: 16
                       items:
@@ -884,7 +884,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
                             enum:
                               - Gateway
                               - Nodes

@@ -184,7 +184,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                      description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -202,7 +202,7 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
                       format: int32
                       minimum: 1
                       maximum: 1048576
@@ -289,7 +289,7 @@ spec:
                           maximum: 31536000
                         dnsServers:
                           type: array
-                          description: The DNS servers that DHCP announces, in order of preference.
+                          description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
                           maxItems: 4
                           items:
                             type: string
@@ -381,7 +381,7 @@ spec:
                           message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
-                      description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
+                      description: "Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                       default:
                         replicas: 2
                       properties:
@@ -537,7 +537,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
+                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
                   maxItems: 16
                   items:
                     type: object
@@ -545,7 +545,7 @@ spec:
                     properties:
                       subnet:
                         type: string
-                        description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+                        description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -599,7 +599,7 @@ spec:
                         x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                       - rule: has(self.subnet) != has(self.cidr)
-                        message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
+                        message: write exactly one of subnet (a Subnet of the same Vpc or of a peered Vpc) and cidr (a range)
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
@@ -768,7 +768,7 @@ spec:
                   maximum: 1000000
                 released:
                   type: array
-                  description: The ranges of recently deleted VpcClaims. The controller reuses them only when no other range is free.
+                  description: The ranges of recently deleted VpcClaims. The controller reuses them only when no other free range is large enough, so that a restored VpcClaim can get its ranges back.
                   maxItems: 128
                   items:
                     type: string

@@ -136,7 +136,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
+                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To leave these packets alone, replace the static route by an entry of policyRoutes that has the action Reroute and no destinations.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -233,7 +233,7 @@ spec:
                         x-kubernetes-list-type: set
                       destinations:
                         type: array
-                        description: Matches packets to these ranges. The default is every destination.
+                        description: Matches packets to these ranges. The default is every destination. With the action Reroute, the default omits the Vpc's own Subnets and the nodes, so that they stay reachable.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -285,7 +285,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       action:
                         type: string
-                        description: "What happens to the packet: it is routed as usual, dropped, or sent to nextHops."
+                        description: "What happens to the packet: Allow routes it as usual, Drop discards it, and Reroute sends it to the routers in nextHops."
                         enum:
                           - Allow
                           - Drop
@@ -524,7 +524,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                  description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -542,7 +542,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -655,7 +655,7 @@ spec:
                   maximum: 4095
                 routesRepliesToNodes:
                   type: boolean
-                  description: True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Node agents read this field during an upgrade, because older controllers do not configure that.
+                  description: True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Controllers of older releases do not set up this routing of replies. During an upgrade, the Subnetes agents on the nodes therefore check this field before they rely on the routing.
                 forwardedCidrs:
                   type: array
                   description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.

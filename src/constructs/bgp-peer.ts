@@ -54,7 +54,7 @@ export interface BGPPeerSpecProps {
 }
 
 /**
- * One router, by exactly one of address, interface and defaultGateway.
+ * One router. Set exactly one of the fields address, interface and defaultGateway.
  */
 export interface BGPRouterProps {
   /**
@@ -80,7 +80,7 @@ export interface BGPRouterProps {
 }
 
 /**
- * What to announce, by exactly one of loadBalancerIPPool, subnet and cidr.
+ * The addresses to announce. Set exactly one of the fields loadBalancerIPPool, subnet and cidr.
  */
 export interface BGPAnnouncementProps {
   /**
@@ -88,7 +88,7 @@ export interface BGPAnnouncementProps {
    */
   readonly loadBalancerIPPool?: LoadBalancerIPPool | string;
   /**
-   * Announces the address ranges of this Subnet.
+   * Announces the address ranges of the named Subnet. If the Subnet provides the external addresses of Gateways (type External), the nodes announce only the individual addresses that are in use.
    */
   readonly subnet?: Subnet | string;
   /**

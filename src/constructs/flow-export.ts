@@ -23,7 +23,7 @@ export interface FlowExportSpecProps {
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
+   * What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the new connections that policies allow and the packets that policies drop, and spec.protocol must be IPFIX. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
@@ -31,7 +31,7 @@ export interface FlowExportSpecProps {
    */
   readonly vpcs?: readonly (Vpc | string)[];
   /**
-   * The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1.
+   * The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1 and the maximum is 65535. NetFlow counts every packet, so you cannot set this field for NetFlow.
    */
   readonly sampling?: number;
   /**

@@ -28,7 +28,7 @@ export interface GatewaySpecProps {
    */
   readonly floatingAddresses?: 'Centralized' | 'Distributed';
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
   /**
@@ -54,7 +54,7 @@ export interface GatewayExternalProps {
    */
   readonly nextHops?: readonly string[];
   /**
-   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses. Default: "Disabled".
+   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first external address of the router's family (IPv4 or IPv6). Default: "Disabled".
    */
   readonly bfd?: 'Enabled' | 'Disabled';
   /**
@@ -64,7 +64,7 @@ export interface GatewayExternalProps {
 }
 
 /**
- * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
+ * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
  */
 export interface GatewayPlacementProps {
   /**

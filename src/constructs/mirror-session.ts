@@ -78,7 +78,7 @@ export interface MirrorSessionGreProps {
    */
   readonly remote: string;
   /**
-   * The GRE key. Default: 0.
+   * The GRE key. MirrorSessions that send to the same collector need different keys. Default: 0.
    */
   readonly key?: number;
 }

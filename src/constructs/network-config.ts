@@ -54,19 +54,19 @@ export interface NetworkConfigSpecProps {
    */
   readonly quarantineSeconds?: number;
   /**
-   * How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect.
+   * How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If the status field is absent too, the value is Legacy, which has neither of the two effects of Strict.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
+   * Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If the status field is absent too, the value is Legacy.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+   * A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that a Deployment, ReplicaSet, ReplicationController, StatefulSet or DaemonSet will recreate it. The controller never evicts virtual machines, or pods in kube-system and subnetes-system. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
+   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
@@ -78,7 +78,7 @@ export interface NetworkConfigSpecProps {
    */
   readonly connectionsPerPod?: number;
   /**
-   * The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+   * The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. If you omit the field, the list is empty. In a new cluster, the command subnetes install adds the DNS Service to the list.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**

@@ -14,7 +14,7 @@ export interface SecurityGroupSpecProps {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
+   * Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0. If Subnetes runs beside another network plugin, the default is all additional interfaces, and eth0 is refused.
    */
   readonly interfaces?: readonly string[];
   /**

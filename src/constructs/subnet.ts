@@ -29,7 +29,7 @@ export interface SubnetSpecProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
+   * The addresses of the Subnet's router, at most one of each family. By default, the router gets the first usable address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -57,7 +57,7 @@ export interface SubnetSpecProps {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses. Default: 500.
+   * Decides which Subnet is the first choice if several Subnets select a pod. A Subnet with a podSelector comes before a Subnet without one, whatever their priorities. Otherwise the smaller priority wins, and at equal priority the older Subnet wins. Default: 500.
    */
   readonly priority?: number;
   /**
@@ -85,7 +85,7 @@ export interface SubnetSpecProps {
    */
   readonly egress?: SubnetEgressProps;
   /**
-   * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction. Default: {"mode":"Open"}.
+   * Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too. Default: {"mode":"Open"}.
    */
   readonly isolation?: SubnetIsolationProps;
   /**
@@ -93,7 +93,7 @@ export interface SubnetSpecProps {
    */
   readonly dhcp?: SubnetDhcpProps;
   /**
-   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
+   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. EVPN needs OVN 26.03 or later, and Geneve tunnels between the nodes. You must also list the Subnet in spec.announce of a BGPPeer, and list the addresses of the fabric's hosts in the Subnet's spec.excludes.
    */
   readonly evpn?: SubnetEVPNProps;
   /**
@@ -129,7 +129,7 @@ export interface SubnetPoolProps {
    */
   readonly name: string;
   /**
-   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool can list IPv4 addresses, IPv6 addresses or both. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
    */
   readonly ranges: readonly string[];
   /**
@@ -161,7 +161,7 @@ export interface SubnetAllowedNamespacesProps {
  */
 export interface SubnetVirtualIPsProps {
   /**
-   * The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
+   * The namespaces that may create virtual IPs. The Subnet's allowedNamespaces must permit these namespaces too. {} selects all namespaces.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -213,7 +213,7 @@ export interface SubnetRateLimitProps {
  */
 export interface SubnetEgressProps {
   /**
-   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise. Default: "Auto".
+   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment). In other Vpcs, Auto lets a pod reach the outside only through a floating IP or an Egress object. None blocks these two paths as well. Default: "Auto".
    */
   readonly mode?: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
@@ -235,11 +235,11 @@ export interface SubnetEgressProps {
 }
 
 /**
- * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
+ * Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too.
  */
 export interface SubnetIsolationProps {
   /**
-   * With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet. Default: "Open".
+   * With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom, and nodes that have a route to the Subnet, may connect from outside the Subnet. Default: "Open".
    */
   readonly mode?: 'Open' | 'Private';
   /**
@@ -253,7 +253,7 @@ export interface SubnetIsolationProps {
  */
 export interface SubnetPeerProps {
   /**
-   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
    */
   readonly subnet?: Subnet | string;
   /**
@@ -279,7 +279,7 @@ export interface SubnetDhcpProps {
    */
   readonly leaseSeconds?: number;
   /**
-   * The DNS servers that DHCP announces, in order of preference.
+   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -293,7 +293,7 @@ export interface SubnetDhcpProps {
 }
 
 /**
- * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
+ * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. EVPN needs OVN 26.03 or later, and Geneve tunnels between the nodes. You must also list the Subnet in spec.announce of a BGPPeer, and list the addresses of the fabric's hosts in the Subnet's spec.excludes.
  */
 export interface SubnetEVPNProps {
   /**
@@ -307,7 +307,7 @@ export interface SubnetEVPNProps {
  */
 export interface SubnetRouterAdvertisementsProps {
   /**
-   * With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements. Default: "Disabled".
+   * With Stateful or Stateless, the Subnet sends router advertisements, and virtual machines get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements. Default: "Disabled".
    */
   readonly mode?: 'Disabled' | 'Stateful' | 'Stateless';
   /**

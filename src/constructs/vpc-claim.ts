@@ -10,7 +10,7 @@ import { NetworkResource } from './network-resource.ts';
  */
 export interface VpcClaimSpecProps {
   /**
-   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional.
    */
   readonly subnets?: readonly VpcClaimSubnetProps[];
   /**
@@ -60,7 +60,7 @@ export interface VpcClaimSubnetProps {
    */
   readonly cidrs?: readonly string[];
   /**
-   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
@@ -136,7 +136,7 @@ export interface VpcClaimRangesProps {
    */
   readonly cidrs: readonly string[];
   /**
-   * The address of the pods' default gateway in each range. The default is the first address of the range.
+   * The address of the pods' default gateway in each range. The default is the first usable address of the range.
    */
   readonly gateways?: readonly string[];
 }

@@ -40,7 +40,7 @@ export interface VpcClassSpecProps {
    */
   readonly sharedVpc?: Vpc | string;
   /**
-   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
+   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
   /**
@@ -98,11 +98,11 @@ export interface VpcClassVpcProps {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
 }
@@ -178,7 +178,7 @@ export interface SubnetDhcpProps {
    */
   readonly leaseSeconds?: number;
   /**
-   * The DNS servers that DHCP announces, in order of preference.
+   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -210,7 +210,7 @@ export interface VpcClassGatewayProps {
    */
   readonly external: VpcClassExternalProps;
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement?: GatewayPlacementProps;
   /**
@@ -234,7 +234,7 @@ export interface VpcClassExternalProps {
 }
 
 /**
- * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
+ * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
  */
 export interface GatewayPlacementProps {
   /**
@@ -288,7 +288,7 @@ export interface OutsideRateLimitProps {
  */
 export interface SubnetPeerProps {
   /**
-   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
    */
   readonly subnet?: Subnet | string;
   /**

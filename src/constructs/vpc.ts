@@ -42,11 +42,11 @@ export interface VpcSpecProps {
    */
   readonly sharedServices?: readonly VpcSharedServiceProps[];
   /**
-   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
 }
@@ -78,7 +78,7 @@ export interface VpcStaticRouteProps {
    */
   readonly destination?: string;
   /**
-   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
+   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To leave these packets alone, replace the static route by an entry of policyRoutes that has the action Reroute and no destinations.
    */
   readonly source?: string;
   /**
@@ -112,7 +112,7 @@ export interface VpcPolicyRouteProps {
    */
   readonly sources?: readonly string[];
   /**
-   * Matches packets to these ranges. The default is every destination.
+   * Matches packets to these ranges. The default is every destination. With the action Reroute, the default omits the Vpc's own Subnets and the nodes, so that they stay reachable.
    */
   readonly destinations?: readonly string[];
   /**
@@ -120,7 +120,7 @@ export interface VpcPolicyRouteProps {
    */
   readonly ports?: readonly PortRange[];
   /**
-   * What happens to the packet: it is routed as usual, dropped, or sent to nextHops.
+   * What happens to the packet: Allow routes it as usual, Drop discards it, and Reroute sends it to the routers in nextHops.
    */
   readonly action: 'Allow' | 'Drop' | 'Reroute';
   /**

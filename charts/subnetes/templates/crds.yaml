@@ -141,7 +141,7 @@ spec:
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       source:
                         type: string
-                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
+                        description: Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To leave these packets alone, replace the static route by an entry of policyRoutes that has the action Reroute and no destinations.
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: isCIDR(self)
@@ -238,7 +238,7 @@ spec:
                         x-kubernetes-list-type: set
                       destinations:
                         type: array
-                        description: Matches packets to these ranges. The default is every destination.
+                        description: Matches packets to these ranges. The default is every destination. With the action Reroute, the default omits the Vpc's own Subnets and the nodes, so that they stay reachable.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -290,7 +290,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       action:
                         type: string
-                        description: "What happens to the packet: it is routed as usual, dropped, or sent to nextHops."
+                        description: "What happens to the packet: Allow routes it as usual, Drop discards it, and Reroute sends it to the routers in nextHops."
                         enum:
                           - Allow
                           - Drop
@@ -529,7 +529,7 @@ spec:
                     - name
                 allowedPrivateCidrs:
                   type: array
-                  description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                  description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                   minItems: 1
                   maxItems: 64
                   items:
@@ -547,7 +547,7 @@ spec:
                   x-kubernetes-list-type: set
                 connectionsPerNode:
                   type: integer
-                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+                  description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
                   format: int32
                   minimum: 1
                   maximum: 1048576
@@ -660,7 +660,7 @@ spec:
                   maximum: 4095
                 routesRepliesToNodes:
                   type: boolean
-                  description: True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Node agents read this field during an upgrade, because older controllers do not configure that.
+                  description: True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Controllers of older releases do not set up this routing of replies. During an upgrade, the Subnetes agents on the nodes therefore check this field before they rely on the routing.
                 forwardedCidrs:
                   type: array
                   description: When a node forwards an external connection with SNAT, for example from a NodePort, the pod sees a source address from these ranges. These ranges are part of the internal network that links the nodes to this Vpc (status.joinCidrs). The field is present only if the NetworkConfig's policyEnforcement is Strict.
@@ -2027,7 +2027,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                 gateways:
                   type: array
-                  description: The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
+                  description: The addresses of the Subnet's router, at most one of each family. By default, the router gets the first usable address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
                   minItems: 1
                   maxItems: 2
                   items:
@@ -2087,7 +2087,7 @@ spec:
                             messageExpression: "self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example backup-1\""
                       ranges:
                         type: array
-                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
+                        description: The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool can list IPv4 addresses, IPv6 addresses or both. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
                         minItems: 1
                         maxItems: 16
                         items:
@@ -2367,7 +2367,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 priority:
                   type: integer
-                  description: If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses.
+                  description: Decides which Subnet is the first choice if several Subnets select a pod. A Subnet with a podSelector comes before a Subnet without one, whatever their priorities. Otherwise the smaller priority wins, and at equal priority the older Subnet wins.
                   default: 500
                   minimum: 0
                   maximum: 1000
@@ -2466,7 +2466,7 @@ spec:
                   properties:
                     namespaceSelector:
                       type: object
-                      description: The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
+                      description: The namespaces that may create virtual IPs. The Subnet's allowedNamespaces must permit these namespaces too. {} selects all namespaces.
                       properties:
                         matchLabels:
                           type: object
@@ -2601,7 +2601,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise.
+                      description: How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment). In other Vpcs, Auto lets a pod reach the outside only through a floating IP or an Egress object. None blocks these two paths as well.
                       default: Auto
                       enum:
                         - Auto
@@ -2679,13 +2679,13 @@ spec:
                       message: "snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions"
                 isolation:
                   type: object
-                  description: Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
+                  description: Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too.
                   default:
                     mode: Open
                   properties:
                     mode:
                       type: string
-                      description: With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet.
+                      description: With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom, and nodes that have a route to the Subnet, may connect from outside the Subnet.
                       default: Open
                       enum:
                         - Open
@@ -2700,7 +2700,7 @@ spec:
                         properties:
                           subnet:
                             type: string
-                            description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+                            description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -2754,7 +2754,7 @@ spec:
                             x-kubernetes-list-type: atomic
                         x-kubernetes-validations:
                           - rule: has(self.subnet) != has(self.cidr)
-                            message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
+                            message: write exactly one of subnet (a Subnet of the same Vpc or of a peered Vpc) and cidr (a range)
                       x-kubernetes-list-type: atomic
                   x-kubernetes-validations:
                     - rule: self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0
@@ -2781,7 +2781,7 @@ spec:
                       maximum: 31536000
                     dnsServers:
                       type: array
-                      description: The DNS servers that DHCP announces, in order of preference.
+                      description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
                       maxItems: 4
                       items:
                         type: string
@@ -2828,7 +2828,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 evpn:
                   type: object
-                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
+                  description: Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. EVPN needs OVN 26.03 or later, and Geneve tunnels between the nodes. You must also list the Subnet in spec.announce of a BGPPeer, and list the addresses of the fabric's hosts in the Subnet's spec.excludes.
                   properties:
                     vni:
                       type: integer
@@ -2845,7 +2845,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements.
+                      description: With Stateful or Stateless, the Subnet sends router advertisements, and virtual machines get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements.
                       default: Disabled
                       enum:
                         - Disabled
@@ -3049,7 +3049,7 @@ spec:
                   properties:
                     mode:
                       type: string
-                      description: "How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or not at all (None)."
+                      description: "How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or by neither path (None). If the status is None and spec.egress.mode is Auto, pods can still use floating IPs and Egress objects."
                       enum:
                         - Distributed
                         - Centralized
@@ -3436,7 +3436,7 @@ spec:
                         - name
                     allowedPrivateCidrs:
                       type: array
-                      description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+                      description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
                       minItems: 1
                       maxItems: 64
                       items:
@@ -3454,7 +3454,7 @@ spec:
                       x-kubernetes-list-type: set
                     connectionsPerNode:
                       type: integer
-                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+                      description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
                       format: int32
                       minimum: 1
                       maximum: 1048576
@@ -3541,7 +3541,7 @@ spec:
                           maximum: 31536000
                         dnsServers:
                           type: array
-                          description: The DNS servers that DHCP announces, in order of preference.
+                          description: The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
                           maxItems: 4
                           items:
                             type: string
@@ -3633,7 +3633,7 @@ spec:
                           message: "write exactly one of subnet (a Subnet of type External) and nodeAddress: true (the address of the active node)"
                     placement:
                       type: object
-                      description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
+                      description: "Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                       default:
                         replicas: 2
                       properties:
@@ -3789,7 +3789,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
+                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
                   maxItems: 16
                   items:
                     type: object
@@ -3797,7 +3797,7 @@ spec:
                     properties:
                       subnet:
                         type: string
-                        description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+                        description: Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -3851,7 +3851,7 @@ spec:
                         x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
                       - rule: has(self.subnet) != has(self.cidr)
-                        message: write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)
+                        message: write exactly one of subnet (a Subnet of the same Vpc or of a peered Vpc) and cidr (a range)
                   x-kubernetes-list-type: atomic
                 interfaces:
                   type: string
@@ -4020,7 +4020,7 @@ spec:
                   maximum: 1000000
                 released:
                   type: array
-                  description: The ranges of recently deleted VpcClaims. The controller reuses them only when no other range is free.
+                  description: The ranges of recently deleted VpcClaims. The controller reuses them only when no other free range is large enough, so that a restored VpcClaim can get its ranges back.
                   maxItems: 128
                   items:
                     type: string
@@ -4128,7 +4128,7 @@ spec:
               properties:
                 subnets:
                   type: array
-                  description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+                  description: "The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional."
                   minItems: 1
                   maxItems: 16
                   items:
@@ -4244,7 +4244,7 @@ spec:
                             message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                       egress:
                         type: string
-                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
+                        description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
                         enum:
                           - Gateway
                           - Nodes
@@ -4412,7 +4412,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
+                            description: The address of the pods' default gateway in each range. The default is the first usable address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4807,7 +4807,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           gateways:
                             type: array
-                            description: The address of the pods' default gateway in each range. The default is the first address of the range.
+                            description: The address of the pods' default gateway in each range. The default is the first usable address of the range.
                             minItems: 1
                             maxItems: 2
                             items:
@@ -4829,7 +4829,7 @@ spec:
                       x-kubernetes-list-type: atomic
                     subnets:
                       type: array
-                      description: The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+                      description: "The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional."
                       minItems: 1
                       maxItems: 16
                       items:
@@ -4945,7 +4945,7 @@ spec:
                                 message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range, and create a second Subnet for more addresses"
                           egress:
                             type: string
-                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
+                            description: How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
                             enum:
                               - Gateway
                               - Nodes
@@ -5975,7 +5975,7 @@ spec:
                       x-kubernetes-list-type: set
                     bfd:
                       type: string
-                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses.
+                      description: Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first external address of the router's family (IPv4 or IPv6).
                       default: Disabled
                       enum:
                         - Enabled
@@ -6001,7 +6001,7 @@ spec:
                     - Distributed
                 placement:
                   type: object
-                  description: "Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
+                  description: "Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied."
                   default:
                     replicas: 2
                   properties:
@@ -6363,7 +6363,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets.
+          description: Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. An Egress does not apply to pods that have a floating IP or are directly on a physical network.
           properties:
             apiVersion:
               type: string
@@ -7066,7 +7066,7 @@ spec:
                       minimum: 0
                     shadowed:
                       type: integer
-                      description: The number of selected pods for which another NetworkAttachment takes precedence, because it defines an interface with the same name.
+                      description: The number of selected pods that do not get the interface from this NetworkAttachment. Either another NetworkAttachment with the same interface name takes precedence, or the pod already has the maximum of 8 additional interfaces.
                       minimum: 0
               default:
                 conditions:
@@ -7631,7 +7631,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 interfaces:
                   type: array
-                  description: Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
+                  description: Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0. If Subnetes runs beside another network plugin, the default is all additional interfaces, and eth0 is refused.
                   minItems: 1
                   maxItems: 8
                   items:
@@ -8205,7 +8205,7 @@ spec:
                               message: "is a loopback, link-local, multicast, broadcast or unspecified address: write a unicast address, for example 10.1.0.10 or fd00:10:1::10"
                         key:
                           type: integer
-                          description: The GRE key.
+                          description: The GRE key. MirrorSessions that send to the same collector need different keys.
                           default: 0
                           minimum: 0
                           maximum: 4294967295
@@ -9234,7 +9234,7 @@ spec:
                   maxItems: 8
                   items:
                     type: object
-                    description: One router, by exactly one of address, interface and defaultGateway.
+                    description: One router. Set exactly one of the fields address, interface and defaultGateway.
                     properties:
                       address:
                         type: string
@@ -9317,7 +9317,7 @@ spec:
                   maxItems: 32
                   items:
                     type: object
-                    description: What to announce, by exactly one of loadBalancerIPPool, subnet and cidr.
+                    description: The addresses to announce. Set exactly one of the fields loadBalancerIPPool, subnet and cidr.
                     properties:
                       loadBalancerIPPool:
                         type: string
@@ -9329,7 +9329,7 @@ spec:
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       subnet:
                         type: string
-                        description: Announces the address ranges of this Subnet.
+                        description: Announces the address ranges of the named Subnet. If the Subnet provides the external addresses of Gateways (type External), the nodes announce only the individual addresses that are in use.
                         maxLength: 63
                         x-kubernetes-validations:
                           - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
@@ -9570,7 +9570,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       from:
                         type: string
-                        description: Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
+                        description: "Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means the nodes that the BGPPeer selects. If a Service has externalTrafficPolicy: Local, only those that run its pods announce its address. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges."
                         enum:
                           - Nodes
                           - Gateways
@@ -9792,7 +9792,7 @@ spec:
                       x-kubernetes-list-type: atomic
                 content:
                   type: string
-                  description: What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
+                  description: What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the new connections that policies allow and the packets that policies drop, and spec.protocol must be IPFIX. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
                   enum:
                     - Traffic
                     - PolicyDecisions
@@ -9812,7 +9812,7 @@ spec:
                   x-kubernetes-list-type: set
                 sampling:
                   type: integer
-                  description: "The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1."
+                  description: "The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1 and the maximum is 65535. NetFlow counts every packet, so you cannot set this field for NetFlow."
                   minimum: 1
                   maximum: 1000000
                 activeTimeoutSeconds:
@@ -10399,6 +10399,9 @@ spec:
                 bandwidthPlugin:
                   type: boolean
                   description: True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
+                agentAway:
+                  type: boolean
+                  description: True if the pod of the node's agent has not been ready for 30 seconds, so that Gateways leave the node. The controller writes this field only if the NetworkConfig has the role Secondary. In the role Primary, it sets the Node's condition NetworkUnavailable instead.
                 dropIn:
                   type: string
                   description: Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
@@ -10582,7 +10585,7 @@ spec:
                   maxItems: 8
                   items:
                     type: string
-                    description: A persistent fault. A missing BGP session affects only routed Gateways.
+                    description: "A persistent fault. A missing BGP session affects only Gateways whose ProviderNetwork has routed: true in its uplinks."
                     enum:
                       - SwitchDown
                       - TunnelsBroken
@@ -11580,25 +11583,25 @@ spec:
                   maximum: 86400
                 policyEnforcement:
                   type: string
-                  description: "How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect."
+                  description: "How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If the status field is absent too, the value is Legacy, which has neither of the two effects of Strict."
                   enum:
                     - Strict
                     - Legacy
                 policyRanges:
                   type: string
-                  description: Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
+                  description: Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If the status field is absent too, the value is Legacy.
                   enum:
                     - Exact
                     - Legacy
                 misplacedPods:
                   type: string
-                  description: A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+                  description: A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that a Deployment, ReplicaSet, ReplicationController, StatefulSet or DaemonSet will recreate it. The controller never evicts virtual machines, or pods in kube-system and subnetes-system. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
                   enum:
                     - Evict
                     - Report
                 narrowWatches:
                   type: string
-                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
+                  description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
                   enum:
                     - Enabled
                     - Disabled
@@ -11615,7 +11618,7 @@ spec:
                   maximum: 100000000
                 clusterServices:
                   type: array
-                  description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+                  description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. If you omit the field, the list is empty. In a new cluster, the command subnetes install adds the DNS Service to the list.
                   maxItems: 16
                   items:
                     type: object
@@ -12060,7 +12063,7 @@ spec:
                       maxLength: 32
                     rotation:
                       type: string
-                      description: The value of the annotation subnetes.io/rotate-keys that triggered the last key rotation.
+                      description: The last value of the annotation subnetes.io/rotate-keys that the controller has handled. Setting the annotation to a different value starts a key rotation. Keys also rotate automatically every 30 days.
                       maxLength: 253
                     mtu:
                       type: integer
@@ -12234,7 +12237,7 @@ spec:
                   x-kubernetes-list-type: atomic
                 misplacedPodsSince:
                   type: string
-                  description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time never cause an eviction, and stay Ready even if they have such pods.
+                  description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time cause no eviction unless you edit them later. They also stay Ready even if pods started before them and got the wrong network.
                   format: date-time
                 defaultsCreated:
                   type: boolean

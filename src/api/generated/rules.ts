@@ -514,7 +514,7 @@ const tree56: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != has(self.cidr)',
-      message: 'write exactly one of subnet (a Subnet of the same Vpc) and cidr (a range)',
+      message: 'write exactly one of subnet (a Subnet of the same Vpc or of a peered Vpc) and cidr (a range)',
     },
   ],
   fields: { subnet: tree16, cidr: tree6, ports: tree13 },

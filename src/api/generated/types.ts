@@ -38,11 +38,11 @@ export interface VpcSpec {
    */
   readonly sharedServices?: readonly VpcSharedService[];
   /**
-   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
 }
@@ -74,7 +74,7 @@ export interface VpcStaticRoute {
    */
   readonly destination?: string;
   /**
-   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To avoid that, replace the static route by an entry of policyRoutes with the action Reroute.
+   * Matches packets whose source address is in this range. If a packet matches one route by source and another by destination, the route with the longer prefix wins. A route with a long source prefix can therefore capture even packets that are addressed to the Vpc's own Subnets or to the nodes. To leave these packets alone, replace the static route by an entry of policyRoutes that has the action Reroute and no destinations.
    */
   readonly source?: string;
   /**
@@ -108,7 +108,7 @@ export interface VpcPolicyRoute {
    */
   readonly sources?: readonly string[];
   /**
-   * Matches packets to these ranges. The default is every destination.
+   * Matches packets to these ranges. The default is every destination. With the action Reroute, the default omits the Vpc's own Subnets and the nodes, so that they stay reachable.
    */
   readonly destinations?: readonly string[];
   /**
@@ -116,7 +116,7 @@ export interface VpcPolicyRoute {
    */
   readonly ports?: readonly PortRange[];
   /**
-   * What happens to the packet: it is routed as usual, dropped, or sent to nextHops.
+   * What happens to the packet: Allow routes it as usual, Drop discards it, and Reroute sends it to the routers in nextHops.
    */
   readonly action: 'Allow' | 'Drop' | 'Reroute';
   /**
@@ -260,7 +260,7 @@ export interface VpcStatus {
    */
   readonly serviceLink?: number;
   /**
-   * True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Node agents read this field during an upgrade, because older controllers do not configure that.
+   * True if the Vpc's router sends a pod's replies back to the node that forwarded the request, for example from a NodePort. Controllers of older releases do not set up this routing of replies. During an upgrade, the Subnetes agents on the nodes therefore check this field before they rely on the routing.
    */
   readonly routesRepliesToNodes?: boolean;
   /**
@@ -714,7 +714,7 @@ export interface SubnetSpec {
    */
   readonly cidrs: readonly string[];
   /**
-   * The addresses of the Subnet's router, at most one of each family. By default, the router gets the first address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
+   * The addresses of the Subnet's router, at most one of each family. By default, the router gets the first usable address of the Subnet's range, and keeps that address even if you widen the range later. If the Subnet describes a physical network (type External), write the physical router's address for each family.
    */
   readonly gateways?: readonly string[];
   /**
@@ -742,7 +742,7 @@ export interface SubnetSpec {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * If several Subnets select a pod, the Subnet with the smallest priority is the first choice for the pod's addresses. Default: 500.
+   * Decides which Subnet is the first choice if several Subnets select a pod. A Subnet with a podSelector comes before a Subnet without one, whatever their priorities. Otherwise the smaller priority wins, and at equal priority the older Subnet wins. Default: 500.
    */
   readonly priority: number;
   /**
@@ -770,7 +770,7 @@ export interface SubnetSpec {
    */
   readonly egress: SubnetEgress;
   /**
-   * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction. Default: {"mode":"Open"}.
+   * Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too. Default: {"mode":"Open"}.
    */
   readonly isolation: SubnetIsolation;
   /**
@@ -778,7 +778,7 @@ export interface SubnetSpec {
    */
   readonly dhcp: SubnetDhcp;
   /**
-   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
+   * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. EVPN needs OVN 26.03 or later, and Geneve tunnels between the nodes. You must also list the Subnet in spec.announce of a BGPPeer, and list the addresses of the fabric's hosts in the Subnet's spec.excludes.
    */
   readonly evpn?: SubnetEVPN;
   /**
@@ -814,7 +814,7 @@ export interface SubnetPool {
    */
   readonly name: string;
   /**
-   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool may list addresses of only one family. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
+   * The pool's addresses and ranges, which must be inside spec.cidrs, for example 10.1.0.5 or 10.1.0.5-10.1.0.9. In a dual-stack Subnet, a pool can list IPv4 addresses, IPv6 addresses or both. If it lists only IPv4 addresses, for example, its pods get their IPv6 addresses from the part of the Subnet that belongs to no pool.
    */
   readonly ranges: readonly string[];
   /**
@@ -846,7 +846,7 @@ export interface SubnetAllowedNamespaces {
  */
 export interface SubnetVirtualIPs {
   /**
-   * The namespaces that may create virtual IPs. They must also be in allowedNamespaces. {} selects all namespaces.
+   * The namespaces that may create virtual IPs. The Subnet's allowedNamespaces must permit these namespaces too. {} selects all namespaces.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -898,7 +898,7 @@ export interface SubnetRateLimit {
  */
 export interface SubnetEgress {
   /**
-   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment), and None otherwise. Default: "Auto".
+   * How the Subnet's pods reach the outside. With Distributed, each pod's traffic leaves through the pod's own node. With Centralized, it leaves through the Gateways in egress.gateways. With None, pods can't reach the outside. Auto means Distributed if the Vpc is connected to the nodes (nodeAttachment). In other Vpcs, Auto lets a pod reach the outside only through a floating IP or an Egress object. None blocks these two paths as well. Default: "Auto".
    */
   readonly mode: 'Auto' | 'Distributed' | 'Centralized' | 'None';
   /**
@@ -920,11 +920,11 @@ export interface SubnetEgress {
 }
 
 /**
- * Which sources may open connections into this Subnet. Connections from the Subnet's own pods and the kubelet's probes are exempt from this restriction.
+ * Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too.
  */
 export interface SubnetIsolation {
   /**
-   * With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom may connect from outside the Subnet. Default: "Open".
+   * With Open, any source that has a route to the Subnet may connect to its pods. With Private, only the sources in isolation.allowFrom, and nodes that have a route to the Subnet, may connect from outside the Subnet. Default: "Open".
    */
   readonly mode: 'Open' | 'Private';
   /**
@@ -938,7 +938,7 @@ export interface SubnetIsolation {
  */
 export interface SubnetPeer {
   /**
-   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc.
+   * Allows connections from all addresses of the named Subnet, which must be in the same Vpc or in a peered Vpc of this cluster. For a peered Subnet, only the ranges that the VpcPeering makes reachable are allowed.
    */
   readonly subnet?: string;
   /**
@@ -964,7 +964,7 @@ export interface SubnetDhcp {
    */
   readonly leaseSeconds: number;
   /**
-   * The DNS servers that DHCP announces, in order of preference.
+   * The DNS servers that DHCP announces, in order of preference. By default, a virtual machine gets cluster DNS or the servers in its dnsConfig, according to its dnsPolicy.
    */
   readonly dnsServers?: readonly string[];
   /**
@@ -978,7 +978,7 @@ export interface SubnetDhcp {
 }
 
 /**
- * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. This works only with OVN 26.03, and only if you list the Subnet in spec.announce of a BGPPeer.
+ * Extends the Subnet at layer 2 to the hosts of an EVPN-VXLAN fabric. EVPN needs OVN 26.03 or later, and Geneve tunnels between the nodes. You must also list the Subnet in spec.announce of a BGPPeer, and list the addresses of the fabric's hosts in the Subnet's spec.excludes.
  */
 export interface SubnetEVPN {
   /**
@@ -992,7 +992,7 @@ export interface SubnetEVPN {
  */
 export interface SubnetRouterAdvertisements {
   /**
-   * With Stateful or Stateless, the Subnet sends router advertisements, and guests get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements. Default: "Disabled".
+   * With Stateful or Stateless, the Subnet sends router advertisements, and virtual machines get their addresses and options by DHCPv6, never by SLAAC. With Disabled, the Subnet sends no advertisements. Default: "Disabled".
    */
   readonly mode: 'Disabled' | 'Stateful' | 'Stateless';
   /**
@@ -1090,7 +1090,7 @@ export interface SubnetStatus {
  */
 export interface SubnetEgressStatus {
   /**
-   * How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or not at all (None).
+   * How the Subnet's outgoing traffic currently leaves: through each pod's node (Distributed), through Gateways (Centralized), or by neither path (None). If the status is None and spec.egress.mode is Auto, pods can still use floating IPs and Egress objects.
    */
   readonly mode?: 'Distributed' | 'Centralized' | 'None';
   /**
@@ -1200,7 +1200,7 @@ export interface VpcClassSpec {
    */
   readonly sharedVpc?: string;
   /**
-   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from that team. This field lists further Subnets and ranges that may connect to every team's Subnets.
+   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
    */
   readonly allowFrom?: readonly SubnetPeer[];
   /**
@@ -1258,11 +1258,11 @@ export interface VpcClassVpc {
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
-   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A Vpc that is connected to the nodes (nodeAttachment) has no such restriction, and does not need this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
+   * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
-   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default.
+   * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
 }
@@ -1302,7 +1302,7 @@ export interface VpcClassGateway {
    */
   readonly external: VpcClassExternal;
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
   /**
@@ -1326,7 +1326,7 @@ export interface VpcClassExternal {
 }
 
 /**
- * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
+ * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied.
  */
 export interface GatewayPlacement {
   /**
@@ -1420,7 +1420,7 @@ export interface VpcClassStatus {
    */
   readonly claims?: number;
   /**
-   * The ranges of recently deleted VpcClaims. The controller reuses them only when no other range is free.
+   * The ranges of recently deleted VpcClaims. The controller reuses them only when no other free range is large enough, so that a restored VpcClaim can get its ranges back.
    */
   readonly released?: readonly string[];
 }
@@ -1430,7 +1430,7 @@ export interface VpcClassStatus {
  */
 export interface VpcClaimSpec {
   /**
-   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
@@ -1480,7 +1480,7 @@ export interface VpcClaimSubnet {
    */
   readonly cidrs?: readonly string[];
   /**
-   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only if it has a floating IP. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node.
+   * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
@@ -1556,7 +1556,7 @@ export interface VpcClaimRanges {
    */
   readonly cidrs: readonly string[];
   /**
-   * The address of the pods' default gateway in each range. The default is the first address of the range.
+   * The address of the pods' default gateway in each range. The default is the first usable address of the range.
    */
   readonly gateways?: readonly string[];
 }
@@ -1664,7 +1664,7 @@ export interface VpcClaimGrant {
    */
   readonly ranges: readonly VpcClaimRanges[];
   /**
-   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet for all pods of the namespace, with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the pods reach external networks.
+   * The Subnets to create for this VpcClaim. If you omit the field, the controller creates one Subnet with the short name pods. The VpcClass that an administrator assigned to the namespace then decides how the Subnet reaches external networks. All pods of the namespace get their addresses from this Subnet, unless the VpcClass has interfaces: Additional.
    */
   readonly subnets?: readonly VpcClaimSubnet[];
   /**
@@ -1960,7 +1960,7 @@ export interface GatewaySpec {
    */
   readonly floatingAddresses: 'Centralized' | 'Distributed';
   /**
-   * Which nodes may run the Gateway. A node must also be Ready and connected to the Gateway's physical network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
+   * Which nodes may run the Gateway. A node must also be Ready and, if the Gateway uses a physical network, be connected to that network. A node is excluded if its NodeNetwork has spec.gateway: Denied. Default: {"replicas":2}.
    */
   readonly placement: GatewayPlacement;
   /**
@@ -1986,7 +1986,7 @@ export interface GatewayExternal {
    */
   readonly nextHops?: readonly string[];
   /**
-   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the first of the Gateway's external addresses. Default: "Disabled".
+   * Whether the Gateway monitors the physical routers with BFD, and avoids a router that does not answer. Configure each router with a BFD session to the Gateway's first external address of the router's family (IPv4 or IPv6). Default: "Disabled".
    */
   readonly bfd: 'Enabled' | 'Disabled';
   /**
@@ -2218,7 +2218,7 @@ export interface NetworkAttachmentPods {
    */
   readonly pending?: number;
   /**
-   * The number of selected pods for which another NetworkAttachment takes precedence, because it defines an interface with the same name.
+   * The number of selected pods that do not get the interface from this NetworkAttachment. Either another NetworkAttachment with the same interface name takes precedence, or the pod already has the maximum of 8 additional interfaces.
    */
   readonly shadowed?: number;
 }
@@ -2360,7 +2360,7 @@ export interface SecurityGroupSpec {
    */
   readonly podSelector?: LabelSelector;
   /**
-   * Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0.
+   * Which network interfaces of each selected pod belong to the SecurityGroup. The default is eth0. If Subnetes runs beside another network plugin, the default is all additional interfaces, and eth0 is refused.
    */
   readonly interfaces?: readonly string[];
   /**
@@ -2528,7 +2528,7 @@ export interface MirrorSessionGre {
    */
   readonly remote: string;
   /**
-   * The GRE key. Default: 0.
+   * The GRE key. MirrorSessions that send to the same collector need different keys. Default: 0.
    */
   readonly key: number;
 }
@@ -2824,7 +2824,7 @@ export interface BGPPeerSpec {
 }
 
 /**
- * One router, by exactly one of address, interface and defaultGateway.
+ * One router. Set exactly one of the fields address, interface and defaultGateway.
  */
 export interface BGPRouter {
   /**
@@ -2850,7 +2850,7 @@ export interface BGPRouter {
 }
 
 /**
- * What to announce, by exactly one of loadBalancerIPPool, subnet and cidr.
+ * The addresses to announce. Set exactly one of the fields loadBalancerIPPool, subnet and cidr.
  */
 export interface BGPAnnouncement {
   /**
@@ -2858,7 +2858,7 @@ export interface BGPAnnouncement {
    */
   readonly loadBalancerIPPool?: string;
   /**
-   * Announces the address ranges of this Subnet.
+   * Announces the address ranges of the named Subnet. If the Subnet provides the external addresses of Gateways (type External), the nodes announce only the individual addresses that are in use.
    */
   readonly subnet?: string;
   /**
@@ -2970,7 +2970,7 @@ export interface BGPAnnouncementStatus {
    */
   readonly ranges: readonly string[];
   /**
-   * Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means every node that the BGPPeer selects. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
+   * Which nodes announce the address ranges of this LoadBalancerIPPool or Subnet by BGP. The value Nodes means the nodes that the BGPPeer selects. If a Service has externalTrafficPolicy: Local, only those that run its pods announce its address. The value Gateways means that the traffic passes through a Gateway, and only the node that currently runs this Gateway announces the ranges.
    */
   readonly from: 'Nodes' | 'Gateways';
   /**
@@ -3004,7 +3004,7 @@ export interface FlowExportSpec {
    */
   readonly nodeSelector?: LabelSelector;
   /**
-   * What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the connections that policies allow and the packets that policies drop. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
+   * What the nodes export. With Traffic, the default, the nodes export the flows that they forward. With PolicyDecisions, they export the new connections that policies allow and the packets that policies drop, and spec.protocol must be IPFIX. Each record of a policy decision identifies the policy by a number. The command subnetes decisions translates that number into the policy's name.
    */
   readonly content?: 'Traffic' | 'PolicyDecisions';
   /**
@@ -3012,7 +3012,7 @@ export interface FlowExportSpec {
    */
   readonly vpcs?: readonly string[];
   /**
-   * The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1.
+   * The sampling rate N: the nodes sample one packet in N. If spec.content is Traffic, the default is 400, and sampling every packet is expensive. If spec.content is PolicyDecisions, the default is 1 and the maximum is 65535. NetFlow counts every packet, so you cannot set this field for NetFlow.
    */
   readonly sampling?: number;
   /**
@@ -3233,6 +3233,10 @@ export interface NodeNetworkStatus {
    * True if a chained CNI plugin on the node enforces the pods' bandwidth annotations. Otherwise the field is absent.
    */
   readonly bandwidthPlugin?: boolean;
+  /**
+   * True if the pod of the node's agent has not been ready for 30 seconds, so that Gateways leave the node. The controller writes this field only if the NetworkConfig has the role Secondary. In the role Primary, it sets the Node's condition NetworkUnavailable instead.
+   */
+  readonly agentAway?: boolean;
   /**
    * Whether the node's container runtime calls Subnetes after the other network plugin, through a drop-in file. With Unsupported, pods on this node get interfaces only through Multus, and the condition Ready says why. The field is present only if the NetworkConfig has the role Secondary.
    */
@@ -3840,19 +3844,19 @@ export interface NetworkConfigSpec {
    */
   readonly quarantineSeconds: number;
   /**
-   * How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If that is absent too, the value is Legacy, which has neither effect.
+   * How network policies treat traffic that comes from a node. With Strict, policies also filter the connections that a node forwards from a NodePort or hostPort. Strict also treats a node's addresses as one: if a rule matches one of them, it matches all of them. If you omit the field, status.policyEnforcement applies. If the status field is absent too, the value is Legacy, which has neither of the two effects of Strict.
    */
   readonly policyEnforcement?: 'Strict' | 'Legacy';
   /**
-   * Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If that is absent too, the value is Legacy.
+   * Decides whether a wide ipBlock in a network policy matches the nodes. Nodes reach pods from addresses in an internal range (joinCidrs), and a wider ipBlock can contain that range by accident. With Legacy, such a block matches every node. With Exact, it matches a node only if it also contains one of the addresses in that Node's status. The field matters only if policyEnforcement is Strict. If you omit the field, status.policyRanges applies. If the status field is absent too, the value is Legacy.
    */
   readonly policyRanges?: 'Exact' | 'Legacy';
   /**
-   * A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that an owner such as a Deployment will recreate it. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
+   * A pod can get the wrong network if it starts before its Subnet, VpcClaim, IP object or NetworkAttachment exists. This field decides what happens to a pod that started at most two minutes too early. With Evict, the controller evicts the pod, provided that a Deployment, ReplicaSet, ReplicationController, StatefulSet or DaemonSet will recreate it. The controller never evicts virtual machines, or pods in kube-system and subnetes-system. With Report, the controller only names the pod in conditions and events. If omitted, the value in status.misplacedPods applies.
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
-   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature is on in clusters with 100 or more nodes.
+   * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
   /**
@@ -3864,7 +3868,7 @@ export interface NetworkConfigSpec {
    */
   readonly connectionsPerPod?: number;
   /**
-   * The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. By default, the list is empty.
+   * The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. If you omit the field, the list is empty. In a new cluster, the command subnetes install adds the DNS Service to the list.
    */
   readonly clusterServices?: readonly ServiceName[];
   /**
@@ -4080,7 +4084,7 @@ export interface NetworkConfigStatus {
    */
   readonly loadBalancerCidrs?: readonly string[];
   /**
-   * Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time never cause an eviction, and stay Ready even if they have such pods.
+   * Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time cause no eviction unless you edit them later. They also stay Ready even if pods started before them and got the wrong network.
    */
   readonly misplacedPodsSince?: string;
   /**
@@ -4110,7 +4114,7 @@ export interface NetworkConfigEncryption {
    */
   readonly rotatedAt: string;
   /**
-   * The value of the annotation subnetes.io/rotate-keys that triggered the last key rotation.
+   * The last value of the annotation subnetes.io/rotate-keys that the controller has handled. Setting the annotation to a different value starts a key rotation. Keys also rotate automatically every 30 days.
    */
   readonly rotation?: string;
   /**
@@ -4475,7 +4479,7 @@ export type IP = Resource<'IP', IPSpec, IPStatus>;
 /** A NAT gateway that connects a Vpc to a physical network (an External Subnet), or to the nodes' own network. One active node carries the traffic, and other nodes are standbys. */
 export type Gateway = Resource<'Gateway', GatewaySpec, GatewayStatus>;
 
-/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets. */
+/** Sends the outgoing traffic of selected pods through Gateways, so that external hosts see a known source address (egress IP). An Egress takes precedence over spec.egress of the pods' Subnets, unless a Subnet has the egress mode None. An Egress does not apply to pods that have a floating IP or are directly on a physical network. */
 export type Egress = Resource<'Egress', EgressSpec, EgressStatus>;
 
 /** A NetworkAttachment gives selected pods in its namespace an additional network interface. It can also back the pods' primary interface (eth0) with a device such as an SR-IOV virtual function. */
