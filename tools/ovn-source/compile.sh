@@ -42,7 +42,7 @@ programs() {
 
 cd "$work/openvswitch"
 result=$results/openvswitch
-apply recirculation-depth.patch icmpv6-error-nat.patch
+apply recirculation-depth.patch icmpv6-error-nat.patch receive-buffer.patch idl-release-json.patch stopwatch-inline.patch
 configure --enable-libcapng --disable-afxdp
 programs usr/bin utilities/ovs-appctl utilities/ovs-dpctl utilities/ovs-ofctl utilities/ovs-vsctl ovsdb/ovsdb-client ovsdb/ovsdb-tool
 programs usr/sbin ovsdb/ovsdb-server
@@ -53,6 +53,7 @@ cd "$work/ovn"
 result=$results/ovn
 apply northd-group-hash.patch northd-reused-index.patch openvswitch-4.patch
 apply controller-port-security.patch controller-foreign-flows.patch routed-shortcut.patch controller-deleted-port.patch
+apply controller-unchanged-tunnels.patch controller-multicast-chassis.patch
 configure --with-dbdir=/var/lib/ovn --with-ovs-source="$work/openvswitch"
 programs usr/bin northd/ovn-northd controller/ovn-controller utilities/ovn-appctl utilities/ovn-nbctl utilities/ovn-sbctl utilities/ovn-trace
 install -D -m 644 -t "$result/usr/share/ovn" ovn-nb.ovsschema ovn-sb.ovsschema

@@ -18,6 +18,29 @@ describe('OVN 26.03', function () {
   });
   after(() => bed?.down());
 
+  it('keeps a tunnel in line with its chassis, and repairs it', async () => {
+    const node = bed.node('n1');
+    const tunnelTo = (address: string) =>
+      node.vsctl('--bare', '--columns=name', 'find', 'Interface', `options:remote_ip="${address}"`);
+    const appears = (address: string) =>
+      eventually(`a tunnel leads to ${address}`, 20, async () => (await tunnelTo(address)) !== '');
+    await bed.sbctl('chassis-add', 'far', 'geneve', '192.0.2.201');
+    await appears('192.0.2.201');
+    const encap = await bed.sbctl('--bare', '--columns=_uuid', 'find', 'Encap', 'chassis_name=far');
+    const moved = '192.0.2.202';
+    for (const change of [
+      () => bed.sbctl('set', 'Encap', encap.trim(), `ip=${moved}`),
+      async () => node.vsctl('del-port', await tunnelTo(moved)),
+      async () => node.vsctl('set', 'Interface', await tunnelTo(moved), 'options:remote_ip=192.0.2.203'),
+    ]) {
+      await bed.nbctl('--wait=hv', 'sync');
+      await change();
+      await appears(moved);
+    }
+    await bed.sbctl('chassis-del', 'far');
+    await eventually('the tunnel is gone', 20, async () => (await tunnelTo(moved)) === '');
+  });
+
   it("keeps port security on a migration's target node when ovn-controller recomputes its flows", async function () {
     // Debian's package lacks the patch for this.
     if (chosenOvnBuild() === 'packages') this.skip();
