@@ -1,8 +1,9 @@
-// The licence texts of what is compiled or bundled into our own programs: npm packages and Go's library.
+// The licence texts of what is compiled or bundled into our own programs: npm packages, Go's library and Go modules.
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { pluginModules } from './cni-plugin.ts';
 import { run } from './command.ts';
 
 const repository = fileURLToPath(new URL('..', import.meta.url));
@@ -49,7 +50,10 @@ export async function goLicence(): Promise<string> {
   const places = [join(root, 'LICENSE'), `/usr/share/doc/${basename(root).replace('go', 'golang')}-src/copyright`];
   const file = places.find((place) => existsSync(place));
   if (file === undefined) throw new Error(`Go's licence is at none of ${places.join(', ')}; install Go from go.dev`);
-  return readFile(file, 'utf8');
+  const sections = [await readFile(file, 'utf8')];
+  for (const { name, version, folder } of await pluginModules())
+    sections.push(`===== ${name} ${version} =====\n\n${await readFile(join(folder, 'LICENSE'), 'utf8')}`);
+  return sections.join('\n');
 }
 
 /** Writes the licence of Subnetes into an image, and beside it other texts by their file names. */

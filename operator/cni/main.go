@@ -67,6 +67,13 @@ func main() {
 		fmt.Fprintln(os.Stderr, "cannot watch nftables:", monitor())
 		os.Exit(1)
 	}
+	if len(os.Args) == 2 && os.Args[1] == "link" {
+		if err := createLink(os.Stdin); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		return
+	}
 	stdin, err := io.ReadAll(os.Stdin)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "cannot read standard input:", err)

@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pluginInImage } from '../../operator/install/programs.ts';
+import { pluginModules } from '../cni-plugin.ts';
 import { run } from '../command.ts';
 import { filesIn, md5Of } from '../image-packages.ts';
 import { npmPackagesOf } from '../licences.ts';
@@ -27,6 +28,22 @@ export async function npmComponents(sources: readonly string[]): Promise<readonl
   return (await npmPackagesOf(sources)).map(({ name, version, license }) => {
     const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
     return { name, version, purl, ...(license === undefined ? {} : { licenses: [{ expression: license }] as const }) };
+  });
+}
+
+/** Go modules do not declare their licences in a form that a program can read. */
+const goLicences: Readonly<Record<string, string>> = {
+  'github.com/vishvananda/netlink': 'Apache-2.0',
+  'github.com/vishvananda/netns': 'Apache-2.0',
+  'golang.org/x/sys': 'BSD-3-Clause',
+};
+
+/** The Go modules in the CNI plugin. */
+export async function goComponents(): Promise<readonly Component[]> {
+  return (await pluginModules()).map(({ name, version }) => {
+    const expression = goLicences[name];
+    if (expression === undefined) throw new Error(`add the licence of ${name} to tools/release/sbom.ts`);
+    return { name, version, purl: `pkg:golang/${name}@${version}`, licenses: [{ expression }] };
   });
 }
 
@@ -67,7 +84,7 @@ export async function imageComponents(archive: string, origins: Origins): Promis
       if (bytes.toString('latin1', 0, 4) !== '\x7fELF') continue;
       const component = ofOthers[path] ?? owners.get(md5Of(bytes));
       if (component === undefined) throw new Error(`the origin of ${path} in the image is unknown`);
-      found.push(component);
+      found.push(component, ...(path === pluginInImage ? await goComponents() : []));
     }
     return [...new Set(found)];
   } finally {

@@ -3,12 +3,13 @@
  * namespaces. One more program reports nftables of all namespaces. tc can watch one only, so each that needs it has its own.
  * A timer covers what the kernel does not announce.
  */
-import { fileURLToPath } from 'node:url';
+
 import { isOurTable } from '../../../src/kernel/marks.ts';
 import type { KernelObject } from '../../../src/kernel/objects.ts';
 import type { Log } from '../../../src/log.ts';
 import { getOrCreate } from '../../../src/store/get-or-create.ts';
 import { NetlinkMonitor, type NetlinkMonitorOptions } from '../host/netlink-monitor.ts';
+import { pluginExecutable } from '../host/plugin-executable.ts';
 import type { Driver } from './driver.ts';
 import type { Part } from './parts.ts';
 import type { Place } from './place.ts';
@@ -32,9 +33,6 @@ const tablesKey = 'nft';
 
 /** Milliseconds between two calls of `Driver.poll`. */
 const POLL_MS = 2_000;
-
-/** The CNI plugin's executable also watches nftables (operator/cni/monitor.go). It lies beside the agent's bundle. */
-const plugin = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? '../../../dist/cni' : 'cni', import.meta.url));
 
 /** The events of one node. */
 export class KernelEvents {
@@ -160,7 +158,7 @@ export class KernelEvents {
 
   /** Lines such as `[nsid 3]rule inet NAME`. */
   #watchTables(): Watch {
-    return this.#startMonitor([plugin, 'monitor'], 'nftables', 12, (line) => {
+    return this.#startMonitor([pluginExecutable, 'monitor'], 'nftables', 12, (line) => {
       const [, number, change = ''] = /^(?:\[nsid (\d+)\])?(.*)/.exec(line) ?? [];
       const netns = this.#numbered.get(Number(number));
       if (line === '') for (const each of new Set(this.#parts.map((part) => part.netns))) this.#tell('nft', each, '');

@@ -4,14 +4,18 @@
  * holds while the port is out of the datapath, as after `ovs-appctl exit --cleanup`.
  */
 import { setSysctl } from '../host/sysctl.ts';
+import type { LinkSysctl } from './link-program.ts';
 
-/** Shields the node's end of a pod's link, which has no address (ip-sysctl in the kernel's documentation). */
+/** The settings for the node's end of a pod's link, which has no address (ip-sysctl in the kernel's documentation). */
+export const shieldSysctls = (hostInterface: string): readonly LinkSysctl[] => [
+  // On an interface without addresses any rp_filter but 0 drops every packet whose source has no route through it (fib_frontend.c, __fib_validate_source).
+  { path: `ipv4/conf/${hostInterface}/rp_filter`, value: 1 },
+  // 8: the kernel answers no ARP request.
+  { path: `ipv4/conf/${hostInterface}/arp_ignore`, value: 8 },
+  { path: `ipv6/conf/${hostInterface}/disable_ipv6`, value: 1 },
+];
+
+/** Shields a link that exists already. */
 export async function shieldLink(hostInterface: string): Promise<void> {
-  await Promise.all([
-    // On an interface without addresses any rp_filter but 0 drops every packet whose source has no route through it (fib_frontend.c, __fib_validate_source).
-    setSysctl(`ipv4/conf/${hostInterface}/rp_filter`, 1),
-    // 8: the kernel answers no ARP request.
-    setSysctl(`ipv4/conf/${hostInterface}/arp_ignore`, 8),
-    setSysctl(`ipv6/conf/${hostInterface}/disable_ipv6`, 1),
-  ]);
+  await Promise.all(shieldSysctls(hostInterface).map(({ path, value }) => setSysctl(path, value)));
 }

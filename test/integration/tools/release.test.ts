@@ -15,7 +15,7 @@ import { listPackages } from '../../../tools/image-packages.ts';
 import { releaseNotes, writeChart } from '../../../tools/release/archives.ts';
 import type { Component } from '../../../tools/release/component.ts';
 import { licencesIn } from '../../../tools/release/debian-components.ts';
-import { imageComponents } from '../../../tools/release/sbom.ts';
+import { goComponents, imageComponents } from '../../../tools/release/sbom.ts';
 import { writeSources } from '../../../tools/release/sources.ts';
 import { releasedImages } from '../../../tools/released-images.ts';
 
@@ -102,6 +102,12 @@ describe('a release', function () {
     );
     await write('root/usr/bin/stray', '\x7fELFstray');
     await assert.rejects(components(), /the origin of \/usr\/bin\/stray in the image is unknown/);
+  });
+
+  it('lists the Go modules of the CNI plugin with their licences', async () => {
+    const netlink = (await goComponents()).find(({ name }) => name === 'github.com/vishvananda/netlink');
+    assert.match(netlink?.purl ?? '', /^pkg:golang\/github.com\/vishvananda\/netlink@v1\./);
+    assert.deepEqual(netlink?.licenses, [{ expression: 'Apache-2.0' }]);
   });
 
   it('names the licences of a package, its source, and the source of what is linked into it', async () => {

@@ -133,7 +133,7 @@ describe('the image', function () {
       'common-licenses/GPL-2': /GNU GENERAL PUBLIC LICENSE/,
       'doc/node/LICENSE': /Node\.js/,
       'doc/subnetes/LICENSE': /Apache License/,
-      'doc/subnetes/LICENSE.go': /The Go Authors/,
+      'doc/subnetes/LICENSE.go': /The Go Authors.*vishvananda\/netlink.*Apache License/s,
       'doc/subnetes/LICENSE.npm': /= winston .*\n\nCopyright/,
     }))
       assert.match(await read(`usr/share/${path}`), text);

@@ -1,0 +1,6 @@
+import { fileURLToPath } from 'node:url';
+
+/** The CNI plugin's executable, which also talks netlink for the agent (operator/cni/monitor.go and link.go). It lies beside the agent's bundle. */
+export const pluginExecutable = fileURLToPath(
+  new URL(import.meta.url.endsWith('.ts') ? '../../../dist/cni' : 'cni', import.meta.url),
+);
