@@ -36,8 +36,9 @@ export const noContent: TableContent = { sets: new Map(), chains: new Map(), ele
 /** The commands that lead from one content to another; empty if both are equal. @param id the family and name of the table */
 export function contentCommands(id: string, before: TableContent, after: TableContent): string {
   const changed = [...after.chains].filter(([name, chain]) => !equal(chain, before.chains.get(name)));
-  const oldElements = elementsOnlyIn(before, after);
-  const newElements = elementsOnlyIn(after, before);
+  const [oldGroups, newGroups] = withoutCommonEnds(before.elements, after.elements);
+  const oldElements = elementsOnlyIn(oldGroups, newGroups);
+  const newElements = elementsOnlyIn(newGroups, oldGroups);
   const goneChains = missingIn(after.chains, before.chains);
   // The kernel refuses a reference to what does not exist yet, and the deletion of what is still referred to.
   return [
@@ -67,10 +68,21 @@ function missingIn<T>(known: ReadonlyMap<string, T>, all: ReadonlyMap<string, T>
 /** Values by set and key. An element of a set has the empty value. */
 type Elements = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
-function elementsOnlyIn(content: TableContent, other: TableContent): Elements {
-  const shared = new Set(other.elements);
+type Groups = TableContent['elements'];
+
+/** Drops the groups with which both lists begin and end. After a change of one Service, only its own groups remain. */
+function withoutCommonEnds(a: Groups, b: Groups): readonly [Groups, Groups] {
+  const shorter = Math.min(a.length, b.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && a[head] === b[head]) head++;
+  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++;
+  return [a.slice(head, a.length - tail), b.slice(head, b.length - tail)];
+}
+
+function elementsOnlyIn(groups: Groups, others: Groups): Elements {
+  const shared = new Set(others);
   const bySet = new Map<string, Map<string, string>>();
-  for (const group of content.elements) {
+  for (const group of groups) {
     if (shared.has(group)) continue;
     for (const { set, key, value = '' } of group) bySet.set(set, (bySet.get(set) ?? new Map()).set(key, value));
   }

@@ -49,3 +49,14 @@ export function byService<I, V>(
 
 /** The entries of all shards. */
 export const entriesOf = <V>(all: ByService<V>): readonly (readonly [Key, V])[] => all.flatMap((shard) => [...shard]);
+
+/** The members that a Service has in one version of its set and lacks in another. Only the shards that differ are read. */
+export function* membersOnlyIn<T>(one: ByService<ReadonlySet<T>>, other: ByService<ReadonlySet<T>>): Iterable<T> {
+  for (const [shard, services] of one.entries()) {
+    if (services === other[shard]) continue;
+    for (const [key, members] of services) {
+      const others = other[shard]?.get(key);
+      if (others !== members) for (const member of members) if (!others?.has(member)) yield member;
+    }
+  }
+}

@@ -3,14 +3,18 @@
 import { dirname } from 'node:path';
 import { type Connection, kernelSelector, switchSelector } from '../../../src/kernel/connections.ts';
 import { hasFeature } from '../../../src/model/role.ts';
-import { entriesOf } from '../../../src/model/service-shards.ts';
+import { entriesOf, membersOnlyIn } from '../../../src/model/service-shards.ts';
 import { isInRanges } from '../../../src/net/cidr.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { customRoutes, divertedReplies, missesReplies } from '../../../src/node/connections/diverted-replies.ts';
 import { internalClients } from '../../../src/node/connections/internal-clients.ts';
 import { isOutdated, movedFloatingAddresses, nodeSnatRules } from '../../../src/node/connections/stale-snat.ts';
-import { removedTcpEndpoints, type TcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
-import { lacksTranslation, translatedDestinations } from '../../../src/node/connections/translated-destinations.ts';
+import { type TcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
+import {
+  lacksTranslation,
+  type TranslatedDestinations,
+  translatedDestinations,
+} from '../../../src/node/connections/translated-destinations.ts';
 import { type NodeEgress, nodeEgress } from '../../../src/node/egress/node-egress.ts';
 import { local } from '../../../src/node/facts.ts';
 import { datapathOf } from '../../../src/node/host/datapath.ts';
@@ -95,7 +99,21 @@ export function divertedConnections({ node, store, followed, log }: Core): Task 
 /** Ends the flows that pods began before a floating address of their Vpc had a target, or before a Service had their destination. */
 export function untranslatedPodFlows({ options, store, followed, log }: Core): Task {
   const saved = new SavedRules<ReadonlySet<string>>(dirname(options.cniSocket), 'destinations', log);
-  let current: ReadonlySet<string> | undefined;
+  let last: TranslatedDestinations | undefined;
+  let recalled: ReadonlySet<string> | undefined;
+  const current = new Set<string>();
+  /** How many Services or Vpcs have each of the current destinations. */
+  const owners = new Map<string, number>();
+  const count = (key: string, step: 1 | -1): void => {
+    const sum = (owners.get(key) ?? 0) + step;
+    if (sum > 0) {
+      owners.set(key, sum);
+      current.add(key);
+    } else {
+      owners.delete(key);
+      current.delete(key);
+    }
+  };
   const sweeps = new Sweeps<string>(async (added, signal) => {
     const { world } = store;
     const vpcOfZone = new Map(
@@ -107,7 +125,7 @@ export function untranslatedPodFlows({ options, store, followed, log }: Core): T
         ]),
     );
     const vpcs = new Set(vpcOfZone.values());
-    const wanted = new Set(added.filter((key) => current?.has(key) && vpcs.has(key.split(' ', 1)[0])));
+    const wanted = new Set(added.filter((key) => current.has(key) && vpcs.has(key.split(' ', 1)[0])));
     if (wanted.size === 0) return 'nothing';
     const nodes = new Set(world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []));
     const stale: Connection[] = [];
@@ -120,15 +138,21 @@ export function untranslatedPodFlows({ options, store, followed, log }: Core): T
   followed.add(
     'translated destinations',
     (world) => world.derive(translatedDestinations, ''),
-    (keys) => {
-      for (const key of keys) if (current && !current.has(key)) sweeps.add(key);
-      current = new Set(keys);
+    (destinations) => {
+      const known = last ? current : recalled;
+      for (const key of membersOnlyIn(destinations, last ?? [])) {
+        if (known && !known.has(key)) sweeps.add(key);
+        count(key, 1);
+      }
+      for (const key of membersOnlyIn(last ?? [], destinations)) count(key, -1);
+      last = destinations;
+      recalled = undefined;
       saved.save(current);
     },
   );
   return {
     async start() {
-      current = await saved.read();
+      recalled = await saved.read();
     },
     stop: () => Promise.all([sweeps.stop(), saved.stop()]),
   };
@@ -182,7 +206,7 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
     (world) => world.derive(tcpEndpoints, ''),
     (services) => {
       if (current.length === 0 && store.world.get('Recalled', local)?.sandboxes.size) sweeps.add(anyEndpoint);
-      for (const endpoint of removedTcpEndpoints(current, services)) sweeps.add(endpoint);
+      for (const endpoint of membersOnlyIn(current, services)) sweeps.add(endpoint);
       current = services;
     },
   );

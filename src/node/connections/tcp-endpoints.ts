@@ -12,17 +12,6 @@ export type TcpEndpoints = ByService<ReadonlySet<string>>;
 
 export const tcpEndpoints = byService('tcpEndpoints', (world: World<Inputs>, key) => world.derive(ofService, key));
 
-/** The endpoints that some Service has lost. */
-export function* removedTcpEndpoints(before: TcpEndpoints, now: TcpEndpoints): Iterable<string> {
-  for (const [shard, services] of before.entries()) {
-    if (services === now[shard]) continue;
-    for (const [key, endpoints] of services) {
-      const remaining = now[shard]?.get(key);
-      if (remaining !== endpoints) for (const endpoint of endpoints) if (!remaining?.has(endpoint)) yield endpoint;
-    }
-  }
-}
-
 const ofService: Derivation<Inputs, ReadonlySet<string>> = {
   name: 'tcpEndpointsOfService',
   compute(world, key) {

@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../kernel/connections.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { byService, entriesOf } from '../../model/service-shards.ts';
+import { type ByService, byService } from '../../model/service-shards.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
@@ -19,20 +19,26 @@ const anyNode = 'node';
 const portKey = (vpc: string, address: string, protocol: string, port: number): string =>
   `${addressKey(vpc, address)} ${protocol.toLowerCase()} ${port}`;
 
-/** Floating addresses and the ports of Services, as keys for {@link lacksTranslation}. */
-export const translatedDestinations: Derivation<Inputs, readonly string[]> = {
+/** Keys for {@link lacksTranslation}: the ports of Services, and in one more shard the floating addresses by Vpc. */
+export type TranslatedDestinations = ByService<ReadonlySet<string>>;
+
+export const translatedDestinations: Derivation<Inputs, TranslatedDestinations> = {
   name: 'translatedDestinations',
-  compute: (world) => [
-    ...world
-      .all('Vpc')
-      .flatMap((vpc) => world.derive(floatingInto, vpc).map(({ address }) => addressKey(vpc, formatAddress(address)))),
-    ...entriesOf(world.derive(ofServices, '')).flatMap(([, keys]) => keys),
-  ],
+  compute: (world) => [...world.derive(ofServices, ''), world.derive(ofVpcs, '')],
+};
+
+const ofVpcs: Derivation<Inputs, ReadonlyMap<string, ReadonlySet<string>>> = {
+  name: 'translatedDestinationsOfVpcs',
+  compute(world) {
+    const keysOf = (vpc: string): readonly string[] =>
+      world.derive(floatingInto, vpc).map(({ address }) => addressKey(vpc, formatAddress(address)));
+    return new Map(world.all('Vpc').map((vpc) => [vpc, new Set(keysOf(vpc))]));
+  },
 };
 
 const ofServices = byService('translatedDestinationsOfServices', (world: World<Inputs>, key) => {
   const keys = world.derive(ofService, key);
-  return keys.length > 0 ? keys : undefined;
+  return keys.length > 0 ? new Set(keys) : undefined;
 });
 
 /** The Vpcs of this cluster that are peered with a Vpc. */

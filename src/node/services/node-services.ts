@@ -6,8 +6,9 @@
  * change nothing on the nodes.
  */
 
+import type { Inputs } from '../../model/facts.ts';
 import { byAge, compare } from '../../model/precedence.ts';
-import { byService, entriesOf } from '../../model/service-shards.ts';
+import { type ByService, byService } from '../../model/service-shards.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { isForwarded } from '../../topology/services/services.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
@@ -30,21 +31,73 @@ export interface NodeServices {
    * outside are masqueraded if they come from these addresses, and the node's own if they come from any other address.
    */
   readonly nodes: readonly string[];
-  /** No two for one address, protocol and port. Sorted by Service; those of pods come last. */
+  /** No two for one address, protocol and port. Those of pods come last. */
   readonly forwards: readonly Forward[];
   readonly guards: readonly SourceGuard[];
   /** No two on one port. */
   readonly healthChecks: readonly HealthCheck[];
 }
 
-/** The Services for which a node does anything. OVN alone serves most Services, and their changes end here. */
-const servedByNode = byService('servedByNode', (world: World<AgentInputs>, key, node) => {
-  const service = world.get('Service', key);
-  if (!service || !isForwarded(service)) return undefined;
-  const work = world.derive(serviceOnNode, node, key);
-  const isServed = work.forwards.length > 0 || work.guards.length > 0 || work.healthCheck !== undefined;
-  return isServed ? { meta: service.meta, work } : undefined;
-});
+/** A Service's request for a port, which `key` identifies. */
+interface Claim<T> {
+  readonly key: string;
+  readonly meta: Inputs['Service']['meta'];
+  readonly value: T;
+}
+
+interface Claimed {
+  readonly forwards: Forward;
+  readonly guards: SourceGuard;
+  readonly healthChecks: HealthCheck;
+}
+
+type Claims = { readonly [List in keyof Claimed]: readonly Claim<Claimed[List]>[] };
+
+/** `undefined` for most Services, because OVN alone serves them. Their changes end here. */
+const claimsOfService: Derivation<AgentInputs, Claims | undefined, [node: string, service: string]> = {
+  name: 'claimsOfServiceOnNode',
+  compute(world, node, key) {
+    const service = world.get('Service', key);
+    if (!service || !isForwarded(service)) return undefined;
+    const { forwards, guards, healthCheck } = world.derive(serviceOnNode, node, key);
+    if (forwards.length === 0 && guards.length === 0 && !healthCheck) return undefined;
+    const { meta } = service;
+    return {
+      forwards: forwards.map((value) => ({ key: keyOfForward(value), meta, value })),
+      guards: guards.map((value) => ({ key: keyOfForward(value), meta, value })),
+      healthChecks: healthCheck ? [{ key: String(healthCheck.port), meta, value: healthCheck }] : [],
+    };
+  },
+};
+
+const servedByNode = byService('servedByNode', (world: World<AgentInputs>, key, node) =>
+  world.derive(claimsOfService, node, key),
+);
+
+/** An index of the claims by port, in which the oldest Service wins. It is rebuilt for each change, so it neither sorts nor computes keys. */
+function ofOldest<List extends keyof Claimed>(
+  services: ByService<Claims>,
+  list: List,
+): ReadonlyMap<string, Claim<Claimed[List]>> {
+  const winners = new Map<string, Claim<Claimed[List]>>();
+  for (const shard of services)
+    for (const claims of shard.values())
+      for (const claim of claims[list]) {
+        const rival = winners.get(claim.key);
+        if (!rival || byAge(claim, rival) < 0) winners.set(claim.key, claim);
+      }
+  return winners;
+}
+
+const valuesOf = <T>(claims: ReadonlyMap<string, Claim<T>>): readonly T[] =>
+  [...claims.values()].map(({ value }) => value);
+
+/** A pod gets a host port only if no Service has that port. */
+const withHostPorts = (
+  ofServices: ReadonlyMap<string, Claim<Forward>>,
+  ofPods: readonly Forward[],
+): readonly Forward[] =>
+  valuesOf(ofServices).concat(eachOnce(ofPods, keyOfForward).filter((each) => !ofServices.has(keyOfForward(each))));
 
 /** What a node does; `undefined` while its attachments are not known. */
 export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
@@ -52,10 +105,7 @@ export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
   compute(world, node) {
     const attachments = world.derive(nodeAttachments, node);
     if (!attachments) return undefined;
-    const services = entriesOf(world.derive(servedByNode, node))
-      .map(([, service]) => service)
-      .sort(byAge)
-      .map(({ work }) => work);
+    const services = world.derive(servedByNode, node);
     const pods = world.all('Pod').map((key) => world.derive(hostPorts, node, key));
     return {
       interfaces: attachments.map((each) => each.interface).sort(compare),
@@ -64,15 +114,9 @@ export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
         ...attachments.flatMap(({ cidrs }) => cidrs.map((cidr) => cidr.split('/')[0]!)),
       ].sort(compare),
       nodes: world.derive(addressesOfNodes, ''),
-      forwards: eachOnce([...services.flatMap(({ forwards }) => forwards), ...pods.flat()], keyOfForward),
-      guards: eachOnce(
-        services.flatMap(({ guards }) => guards),
-        keyOfForward,
-      ),
-      healthChecks: eachOnce(
-        services.flatMap(({ healthCheck }) => healthCheck ?? []),
-        ({ port }) => String(port),
-      ),
+      forwards: withHostPorts(ofOldest(services, 'forwards'), pods.flat()),
+      guards: valuesOf(ofOldest(services, 'guards')),
+      healthChecks: valuesOf(ofOldest(services, 'healthChecks')),
     };
   },
 };

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { indexes } from '../../../src/model/indexes.ts';
 import { keyOf } from '../../../src/model/meta.ts';
+import { membersOnlyIn } from '../../../src/model/service-shards.ts';
 import { type SourceKind, sources } from '../../../src/model/sources.ts';
-import { removedTcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
+import { tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
 import type { AgentInputs } from '../../../src/node/facts.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
@@ -67,11 +68,20 @@ describe('an agent beside many Services', () => {
     assert.ok(reads < 600, `${reads} reads`);
   });
 
+  it('decides nothing anew for their endpoints when a Subnet changes but keeps its range', () => {
+    const { store, put } = agentWith(1000);
+    const subnet = store.world.get('Subnet', 'default')!;
+    const before = store.graph.computations;
+    store.put('Subnet', 'default', { ...subnet, meta: { ...subnet.meta, generation: 7 } });
+    put([]);
+    assert.ok(store.graph.computations - before < 100, `${store.graph.computations - before} computations`);
+  });
+
   it('finds the endpoints that were replaced, or whose Service was deleted', () => {
     const { store, put } = agentWith(200);
     const before = put([]).tcp;
     store.remove('Service', 't/s8');
     const now = put([...service(7, '10.244.9.9'), ...service(200)]).tcp;
-    assert.deepEqual([...removedTcpEndpoints(before, now)].sort(), ['10.244.0.7:80', '10.244.0.8:80']);
+    assert.deepEqual([...membersOnlyIn(before, now)].sort(), ['10.244.0.7:80', '10.244.0.8:80']);
   });
 });
