@@ -19,7 +19,6 @@ interface Sort {
   readonly make: (count: number) => Promise<void>;
   /** The share of the usual number of changes. */
   readonly share?: number;
-  readonly headline?: string;
 }
 
 const rounds = 3;
@@ -76,12 +75,7 @@ export async function agents(): Promise<readonly Finding[]> {
     for (const count of counts) {
       await watchers.grow(count);
       const beside = `${count.toLocaleString('en')} agents`;
-      for (const sort of sorts) {
-        const found = await finding(beside, sort);
-        const { headline } = sort;
-        const isMain = count === most && headline !== undefined;
-        findings.push(isMain ? { ...found, headline: `${headline}, ${beside}` } : found);
-      }
+      for (const sort of sorts) findings.push(await finding(beside, sort));
       const what = `${beside}: resident memory of the servers`;
       findings.push({ ...common, what, value: resident(), unit: 'MiB', ceiling: memory });
     }
@@ -170,7 +164,6 @@ async function sortsOfChanges(
   ];
   const pods: Sort = {
     what: "a new pod, until its IP's status",
-    headline: 'API servers: CPU time for a new pod',
     async make(count) {
       const { body } = await cluster.server.request('GET', `${resourcePath(kinds.IP)}?limit=1`);
       const written = statusesSince(cluster, body.metadata.resourceVersion, count);

@@ -64,7 +64,6 @@ export async function dpdk(): Promise<readonly Finding[]> {
         ...common,
         ...plain,
         what: 'UDP packets of 64 bytes through vhost-user sockets',
-        headline: 'Small packets with DPDK, on one core',
         note: "Without huge pages. Both sides share one ovs-vswitchd, so this does not compare with the kernel's datapath.",
       },
       { ...common, ...tracked, what: 'the same under a NetworkPolicy' },

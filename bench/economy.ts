@@ -96,12 +96,9 @@ export async function economy(): Promise<readonly Finding[]> {
     const words = `ovn-northd's CPU time for ${sort}, OVN ${version}`;
     return { ...common(version), what: words, unit: 'ms', ...paired(what, pairs), note: explained(costs) };
   };
-  const ratio = ({ value, ceiling }: Finding): number => value / ceiling!.value;
-  const [slowest, ...faster] = daily.map((sort) => change(ovn, large, sort)).sort((a, b) => ratio(b) - ratio(a));
   const alone = 'the same switches, router and ports alone';
   return [
-    { ...slowest!, headline: `ovn-northd ${ovn}: slowest of Service, endpoint, label, policy` },
-    ...faster,
+    ...daily.map((sort) => change(ovn, large, sort)),
     ...[...ofOneNode, ...rare].map((sort) => change(ovn, large, sort)),
     ...(usual ? [...daily, ...ofOneNode, ...rare].map((sort) => change(defaultOvnVersion, usual, sort)) : []),
     {

@@ -37,7 +37,6 @@ async function throughput(): Promise<readonly Finding[]> {
     {
       ...beside('plain', 'plain WireGuard between the same nodes', oneCore),
       what: 'TCP between pods of two nodes',
-      headline: 'Encrypted TCP between pods of two nodes',
     },
     {
       ...beside('geneve', 'a Geneve device over plain WireGuard, without Open vSwitch', segments),

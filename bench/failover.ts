@@ -42,7 +42,6 @@ export async function failover(): Promise<readonly Finding[]> {
       {
         item: 'failover',
         what,
-        headline: what,
         unit: 's',
         ...paired(
           '2 ovn-controllers',

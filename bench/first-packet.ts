@@ -117,7 +117,6 @@ export async function firstPacket(): Promise<readonly Finding[]> {
         ...common,
         ...at(0.99),
         what: `${what}, p99`,
-        headline: `Time until a new pod gets its first reply, while Services and policies keep changing (p99, OVN ${ovn})`,
         note: `Of fewer than 100 pods, p99 is the slowest. Of all rounds: ${slowest(busy)}. Quiet: ${slowest(quiet)}.`,
       },
     ];

@@ -19,7 +19,6 @@ export async function images(): Promise<readonly Finding[]> {
     {
       item: 'images',
       what,
-      headline: what,
       unit: 'MB',
       value: await megabytes(ours.map(({ archive }) => archive)),
       ceiling: { what: 'version 0.2.0', value: await megabytes(theirs) },

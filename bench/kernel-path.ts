@@ -42,20 +42,9 @@ async function privateEgress(): Promise<readonly Finding[]> {
   );
 }
 
-/** The first page shows the slowest path without limits. */
 async function betweenPods(): Promise<readonly Finding[]> {
   const { results, versions } = await inGuest<PathResult>('paths-worker.ts');
-  return (['mbit', 'connections', 'packets', 'roundTripMs'] as const).flatMap((field) => {
-    const isMain = ({ name }: PathResult): boolean => field === 'connections' && name !== 'with limits';
-    const ratioOf = (path: PathResult): number => figureOf(path, field).value / figureOf(path, field).ceiling.value;
-    const [slowest] = results.filter(isMain).sort((a, b) => ratioOf(a) - ratioOf(b));
-    return results.map(
-      (path): Finding => ({
-        ...figureOf(path, field),
-        item: 'kernel-path',
-        versions,
-        ...(path === slowest ? { headline: `New connections between pods, slowest case: ${path.name}` } : {}),
-      }),
-    );
-  });
+  return (['mbit', 'connections', 'packets', 'roundTripMs'] as const).flatMap((field) =>
+    results.map((path): Finding => ({ ...figureOf(path, field), item: 'kernel-path', versions })),
+  );
 }

@@ -1,5 +1,5 @@
 // "make bench": how fast Subnetes is, as ratios against ceilings that are measured in the same run. Each item is a file of this folder;
-// results go to docs/bench. No test asserts any of it.
+// results go to docs/bench and docs/contribute/benchmarks.md. No test asserts any of it.
 //
 //   ONLY=images,dpdk   these items instead of the main ones; what earlier runs wrote of the others stays
 //   ONLY=all           all items
@@ -20,6 +20,7 @@
 //   node-subnet   the last of OTHER_PODS;  CHANGE_ROUNDS=20
 //   node-tenants  the last of OTHER_PODS;  CHANGE_ROUNDS=20
 //   failover      CHASSIS=20 beside FAILOVER_PODS=2000;  FAILOVERS=3
+//   node-services SERVICES=500,5000;  SERVICE_CHANGES=50 of each sort
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
@@ -28,6 +29,7 @@
 //   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
 //   dpdk          DPDK_SECONDS=1 for each sort of interface, in DPDK_ROUNDS=5
 
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { agents } from './agents.ts';
 import { change } from './change.ts';
@@ -44,6 +46,7 @@ import { kernelPath } from './kernel-path.ts';
 import { type Finding, type ItemName, itemNames, judged } from './measurement.ts';
 import { nodeCost, nodeSubnet, nodeTenants } from './node-cost.ts';
 import { nodePorts } from './node-ports.ts';
+import { nodeServices } from './node-services.ts';
 import { podStart } from './pod-start.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
 import { memory, restart } from './restart.ts';
@@ -65,6 +68,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'node-tenants': { title: "What other tenants' Vpcs cost a node", measure: nodeTenants },
   failover: { title: 'Failover of the southbound database', measure: failover },
   images: { title: 'Images', measure: images },
+  'node-services': { title: 'What a changed Service costs an agent', measure: nodeServices },
   'node-ports': { title: 'What node ports cost', measure: nodePorts },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
@@ -74,7 +78,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   dpdk: { title: 'Packets with DPDK', measure: dpdk },
 };
 
-/** The items with a figure on the first page. Encryption has one too, but takes long. */
+/** The items that run without ONLY. */
 const mainItems: readonly ItemName[] = [
   'restart',
   'agents',
@@ -84,6 +88,7 @@ const mainItems: readonly ItemName[] = [
   'node-tenants',
   'failover',
   'images',
+  'node-services',
   'first-packet',
   'pod-start',
   'kernel-path',
@@ -94,7 +99,7 @@ const named = process.env.ONLY?.split(/[\s,]+/).filter(Boolean) ?? [];
 for (const name of named)
   if (!(name in items) && name !== 'all')
     throw new Error(`ONLY=${name}: write all, or some of ${itemNames.join(', ')}`);
-// The smaller sizes, and the start that counts writes and memory, have no figure on the first page.
+// The smaller sizes, and the start that counts writes and memory, are measured only on request.
 if (named.length === 0)
   for (const [name, value] of Object.entries({
     REST: '50000',
@@ -108,6 +113,7 @@ const chosen = itemNames.filter((item) =>
   named.length === 0 ? mainItems.includes(item) : named.includes(item) || named.includes('all'),
 );
 const folder = process.env.OUT ?? fileURLToPath(new URL('../docs/bench', import.meta.url));
+const detailsFile = join(folder, process.env.OUT ? 'details.md' : '../contribute/benchmarks.md');
 const results: ItemResult[] = [];
 for (const item of chosen) {
   // The items from here on have servers of their own. Those with 50,000 pods would take processor time from them.
@@ -116,7 +122,7 @@ for (const item of chosen) {
   const result = await measured(item, title, measure);
   results.push(result);
   print(result);
-  await writeReport(folder, [result]);
+  await writeReport(folder, detailsFile, [result]);
 }
 await removeBenchCluster();
 console.log(`\nwritten to ${folder} after ${(performance.now() / 60_000).toFixed(1)} min`);

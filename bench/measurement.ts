@@ -13,6 +13,7 @@ export const itemNames = [
   'node-tenants',
   'failover',
   'images',
+  'node-services',
   'node-ports',
   'first-packet',
   'pod-start',
@@ -66,8 +67,6 @@ export interface Measurement {
   readonly ratio?: number;
   /** The ratio in each round, if there were several: the spread. */
   readonly ratios?: readonly number[];
-  /** Names the figure in the manual, if page.ts explains its item. Such a figure needs a ceiling. */
-  readonly headline?: string;
   /** The ratio, or without one the value, that the run before measured. */
   readonly before?: number;
   readonly goal?: Goal;

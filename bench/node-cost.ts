@@ -71,7 +71,7 @@ export function nodeCost(): Promise<readonly Finding[]> {
       const measure = async (beside: string, goals: readonly number[]): Promise<void> => {
         const [ours, theirs] = await scene.measure((round) => `s${subnets - 1 - (round % subnets)}`);
         for (const [index, each] of compared(beside, ours!, lastVersion, theirs!).entries())
-          findings.push({ ...common, ...each, ...headline(each.what, goals[index]) });
+          findings.push({ ...common, ...each, ...ratioGoal(goals[index]) });
       };
       const isLargest = pods === counts.at(-1);
       const beside = `${pods.toLocaleString('en')} pods in ${subnets} Subnets with ${subnets} Services`;
@@ -84,7 +84,7 @@ export function nodeCost(): Promise<readonly Finding[]> {
       const [ours, theirs] = await scene.firstPods(ownSubnets - 1);
       const what = "Time until a Subnet's first pod on a node gets its first reply (median)";
       const ceiling = { what: lastVersion, value: theirs! };
-      findings.push({ ...common, what, unit: 'ms', value: ours!, ceiling, ...headline(what, 1.25) });
+      findings.push({ ...common, what, unit: 'ms', value: ours!, ceiling, ...ratioGoal(1.25) });
       await measure(`${beside}, and the node has pods in ${ownSubnets} Subnets`, [0.45]);
     }
     return findings;
@@ -106,14 +106,13 @@ export function nodeSubnet(): Promise<readonly Finding[]> {
     const [memory, time] = compared(`${pods.toLocaleString('en')} pods in one Subnet`, ours!, lastVersion, theirs!);
     return [
       { ...common, ...memory! },
-      { ...common, ...time!, ...headline(time!.what, 0.4) },
+      { ...common, ...time!, ...ratioGoal(0.4) },
     ];
   });
 }
 
-/** A figure with a goal for its ratio stands in the manual. */
-const headline = (what: string, atMost: number | undefined): Pick<Finding, 'headline' | 'goal'> =>
-  atMost === undefined ? {} : { headline: what, goal: { of: 'ratio', atMost } };
+const ratioGoal = (atMost: number | undefined): Pick<Finding, 'goal'> =>
+  atMost === undefined ? {} : { goal: { of: 'ratio', atMost } };
 
 /** The changes are the same at both sizes, and in the node's own Vpc. */
 export function nodeTenants(): Promise<readonly Finding[]> {
@@ -128,7 +127,6 @@ export function nodeTenants(): Promise<readonly Finding[]> {
       (each): Finding => ({
         ...each,
         item: 'node-tenants',
-        headline: each.what,
         goal: { of: 'ratio', atMost: 1.5 },
         sizes,
         versions,

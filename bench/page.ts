@@ -1,89 +1,139 @@
-// The manual's page of benchmarks: the main figures, each with its method. Goals and earlier figures are only in details.md and results.json.
-import { table } from '../tools/reference/markdown.ts';
+// The manual's page of benchmarks: a few figures, each with its method. report.ts writes all figures and their goals for contributors.
 import type { ItemName, ItemResult, Measurement } from './measurement.ts';
-import { rounded } from './runner.ts';
 
-interface Section {
-  readonly question: string;
-  /** How each item measures. The page shows the figures of these items that have a headline. */
-  readonly methods: Readonly<Partial<Record<ItemName, string>>>;
+/** A measurement in words. */
+interface Figure {
+  readonly ours: string;
+  readonly baseline: string;
+  /** Our value as a percentage of the baseline. */
+  readonly share: string;
+  readonly size: (name: string) => string;
 }
 
-const sections: readonly Section[] = [
-  {
-    question: 'How fast does a pod start?',
-    methods: {
-      'pod-start':
-        'creates pods in a cluster with a real scheduler, kubelet and containerd, and waits until they are Ready. The baseline is a second cluster with the reference CNI plugins, which only create an interface and assign an address.',
-      'first-packet':
-        'measures the time from when a pod is scheduled until the pod gets the first reply to its packets. No kubelet takes part. The cluster has many pods, and its Services and policies keep changing. The figure is the 99th percentile.',
-    },
-  },
-  {
-    question: 'How fast is the traffic?',
-    methods: {
-      'kernel-path':
-        "sends TCP traffic from pods through Open vSwitch's kernel datapath. It runs in a virtual machine with one core, so the absolute rates say little about real servers.",
-      encryption:
-        'sends TCP traffic through [encrypted tunnels](../guides/encryption.md#cost). It runs in a virtual machine with one core.',
-      dpdk: 'sends small packets between two [DPDK](../guides/dpdk.md) interfaces of one node, without huge pages or a physical NIC. Open vSwitch has one core, and the packet generator has another.',
-    },
-  },
-  {
-    question: 'What does a large cluster cost?',
-    methods: {
-      'node-tenants':
-        'measures the memory and CPU time of one node, while other nodes run many pods. These pods belong to other tenants, whose Vpcs are private (isolated from the nodes). The CPU time is what the node spends on changes that concern none of its own pods.',
-      'node-cost':
-        "measures the memory and CPU time of one node, while other nodes run many pods. These pods are in the same Vpc as the measured node's own pods.",
-      'node-subnet':
-        'measures one node while other nodes run many pods in a single Subnet. The measured node has a pod in that Subnet too.',
-      agents:
-        'simulates many node agents by opening their watches on a real API server. It then creates pods, and measures the CPU time that the API server spends on each pod. [Large clusters](../operate/scale.md) has advice on sizing.',
-    },
-  },
-  {
-    question: 'How long does recovery take?',
-    methods: {
-      restart:
-        'starts a controller in a cluster that already has many pods, and waits until the controller has set up the network for one new pod. The baseline is a program that only reads the same Kubernetes objects and OVN database rows.',
-      failover:
-        "kills the leader of OVN's southbound database while a pod starts, and waits until all nodes have that pod's forwarding rules. The benchmark sends no packets. The baseline is the same failure with only two nodes.",
-    },
-  },
-];
-
-function row({ headline = '', value, unit, ceiling, ratio = Number.NaN, ratios = [] }: Measurement): readonly string[] {
-  const spread = ratios.length < 2 ? '' : ` (${rounded(Math.min(...ratios))} to ${rounded(Math.max(...ratios))})`;
-  const baseline = ceiling === undefined ? '' : `${rounded(ceiling.value)} ${unit}: ${ceiling.what}`;
-  return [headline, `${rounded(value)} ${unit}`, baseline, `**${rounded(ratio)}**${spread}`];
+/** A paragraph about one measurement: the last one of its item whose description matches. */
+interface Paragraph {
+  readonly item: ItemName;
+  readonly what: RegExp;
+  readonly text: (figure: Figure) => string;
 }
 
-function sectionText({ question, methods }: Section, all: readonly ItemResult[]): readonly string[] {
-  const results = Object.keys(methods).flatMap((name) => all.filter(({ item }) => item === name));
-  if (results.length === 0) return [];
-  const figures = results.flatMap(({ measurements }) => measurements).filter(({ headline }) => headline !== undefined);
-  const notes = results.map(
-    ({ item, failure }) =>
-      `- The benchmark \`${item}\` ${methods[item]}${failure === undefined ? '' : ' **Its last run failed.**'}`,
-  );
+const sections: Readonly<Record<string, readonly Paragraph[]>> = {
+  'How fast does a pod start?': [
+    {
+      item: 'pod-start',
+      what: /^A new pod/,
+      text: ({ ours, baseline }) =>
+        'This benchmark creates pods in two clusters, and measures the time until the pods are Ready. Each cluster has one node, with a real kubelet and containerd. ' +
+        'One cluster runs Subnetes. The other cluster runs the reference CNI plugins `ptp` and `host-local`, which only create a network interface and assign an IP address.\n\n' +
+        `A single pod was Ready after **${ours}** with Subnetes, and after ${baseline} with the reference plugins.`,
+    },
+    {
+      item: 'pod-start',
+      what: /new pods on one node/,
+      text: ({ ours, baseline, size }) =>
+        `When ${size('BURST')} pods were created at once, the last pod was Ready after **${ours}** with Subnetes, and after ${baseline} with the reference plugins.`,
+    },
+  ],
+  'How fast is the traffic?': [
+    {
+      item: 'kernel-path',
+      what: /^two nodes: TCP/,
+      text: ({ share }) =>
+        'The TCP benchmarks run in a virtual machine with one core, where the Linux kernel forwards the packets. Real servers are much faster, so this section gives only percentages.\n\n' +
+        `We measured TCP throughput between two pods on different nodes, and then between two network namespaces that Open vSwitch connects without any rules from Subnetes. The pods reached **${share}** of the throughput of the namespaces.`,
+    },
+    {
+      item: 'kernel-path',
+      what: /^out of a private Vpc: TCP/,
+      text: ({ share }) =>
+        `We let two pods on the same node send TCP traffic to a server outside the cluster. A pod in a [private Vpc](../concepts/glossary.md) reached **${share}** of the throughput of a pod in the default Vpc.`,
+    },
+    {
+      item: 'encryption',
+      what: /^TCP between pods of two nodes$/,
+      text: ({ share }) =>
+        `Subnetes can [encrypt the traffic between nodes](../guides/encryption.md#cost) with WireGuard. With encryption, two pods reached **${share}** of the TCP throughput that their two nodes reached over a plain WireGuard tunnel.`,
+    },
+  ],
+  'How much faster is DPDK?': [
+    {
+      item: 'dpdk',
+      what: /through vhost-user/,
+      text: ({ ours, baseline }) =>
+        'This benchmark sends UDP packets of 64 bytes between two network interfaces of one pod. Open vSwitch forwards the packets in userspace on one core, without huge pages or a physical NIC. ' +
+        `With [DPDK interfaces](../guides/dpdk.md), the packet rate was **${ours}**. With ordinary pod interfaces, the packet rate was ${baseline}.`,
+    },
+  ],
+  'How much memory does a node need?': [
+    {
+      item: 'node-cost',
+      what: /^The memory .* Services$/,
+      text: ({ ours, size }) =>
+        `This benchmark runs ${size('own pods')} pods on a real node, and simulates ${size('chassis')} other nodes with ${size('OTHER_PODS')} pods in ${size('Subnets')} Subnets. ` +
+        'It adds up the resident memory of the Subnetes agent, ovn-controller and Open vSwitch on the real node. The [sizing guide](../operate/production.md#nodes) lists each of these processes.\n\n' +
+        `When all pods were in the same Vpc and each Subnet had one Service, the node needed **${ours}**.`,
+    },
+    {
+      item: 'node-tenants',
+      what: /^The memory/,
+      text: ({ ours, baseline }) =>
+        `When the simulated pods were in the private Vpcs of other tenants, the node needed **${ours}**. In a cluster with only 100 pods, the same node needed ${baseline}.`,
+    },
+  ],
+  'How long does recovery take?': [
+    {
+      item: 'restart',
+      what: /pods in place: start → first new pod served$/,
+      text: ({ ours, baseline, size }) =>
+        `We started the Subnetes controller in a cluster that already had ${size('REST')} pods. After **${ours}**, the controller had set up the network for a new pod. ` +
+        `For comparison, a program that only read the same Kubernetes objects and OVN database rows took ${baseline}.`,
+    },
+    {
+      item: 'failover',
+      what: /^Time until a new pod has its flows/,
+      text: ({ ours, size }) =>
+        `Nodes get their forwarding rules from OVN's southbound database, whose replicas elect a leader. We killed the leader while a pod was starting. After **${ours}**, all ${size('CHASSIS')} nodes had the forwarding rules for that pod.`,
+    },
+  ],
+};
+
+function figureOf({ value, unit, ceiling, ratio = Number.NaN, sizes }: Measurement): Figure {
+  const amount = (number = Number.NaN): string =>
+    `${number.toLocaleString('en', { maximumSignificantDigits: 3 })} ${unit === 's' ? 'seconds' : unit}`;
+  return {
+    ours: amount(value),
+    baseline: amount(ceiling?.value),
+    share: `${Math.round(ratio * 100)} %`,
+    // Of a list of sizes, the last one was measured last.
+    size: (name) => Number(String(sizes[name]).split(',').at(-1)).toLocaleString('en'),
+  };
+}
+
+function sectionText(
+  question: string,
+  paragraphs: readonly Paragraph[],
+  results: readonly ItemResult[],
+): readonly string[] {
+  const measurements = results.flatMap((result) => result.measurements);
+  const texts = paragraphs.flatMap(({ item, what, text }) => {
+    const found = measurements.findLast((each) => each.item === item && what.test(each.what));
+    return found ? [text(figureOf(found))] : [];
+  });
+  if (texts.length === 0) return [];
+  const items = [...new Set(paragraphs.map(({ item }) => item))].join(',');
   return [
     `## ${question}`,
-    table(['measurement', 'Subnetes', 'baseline', 'ratio'], figures.map(row)),
-    notes.join('\n'),
+    ...texts,
+    `To repeat these measurements, run \`make bench ONLY=${items}\` in a clone of the repository.`,
   ];
 }
 
 export function benchmarkPage(results: readonly ItemResult[]): string {
-  const machines = new Set(results.map(({ machine }) => `- ${machine.processor}, with ${machine.memory} of memory`));
   return `${[
     '<!-- Generated from bench/page.ts by `make bench`: do not edit. -->',
     '# Benchmarks',
-    'Each figure is compared with a baseline that was measured on the same machine, in the same run. The absolute numbers depend on the machine, so look at the ratio: the figure for Subnetes divided by the baseline. ' +
-      'A lower ratio is better for times and memory, and a higher ratio is better for rates. If a benchmark ran several rounds, the numbers in parentheses are the lowest and the highest ratio among these rounds.',
-    ...sections.flatMap((section) => sectionText(section, results)),
-    '## Repeat a measurement',
-    'To repeat a benchmark, run `make bench ONLY=NAME` in a clone of the repository. [results.json](results.json) has all figures, including those of benchmarks that this page omits. It also records the date, commit, machine and cluster size of each run. The figures come from these machines:',
-    [...machines].join('\n'),
+    'This page shows how fast Subnetes is, and how much memory it needs. Each benchmark ran a whole test cluster on one small machine, so the times on your servers will differ. ' +
+      'The results also vary from run to run, so do not rely on small differences. [The full results](../contribute/benchmarks.md) have many more figures, and name the machine of each run.',
+    ...Object.entries(sections).flatMap(([question, paragraphs]) => sectionText(question, paragraphs, results)),
   ].join('\n\n')}\n`;
 }

@@ -42,7 +42,6 @@ export async function podStart(): Promise<readonly Finding[]> {
         ...baseline,
         item: 'pod-start',
         what,
-        headline: what,
         unit: 's',
         goal: { of: 'ratio', atMost: 1.15 },
         sizes,

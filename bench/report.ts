@@ -1,4 +1,4 @@
-// What "make bench" leaves behind: results.json with everything, and results.md with the main figures. Git ignores details.md and the plots of single items.
+// What "make bench" leaves behind: results.json with everything, a page for users, and a page with all figures for contributors.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Facts, type Goal, type ItemResult, itemNames, type Measurement, reaches } from './measurement.ts';
@@ -11,7 +11,7 @@ export type { ItemResult };
 const quietCores = 0.15;
 
 /** Writes results of items into the folder; what earlier runs say of other items stays. */
-export async function writeReport(folder: string, results: readonly ItemResult[]): Promise<void> {
+export async function writeReport(folder: string, detailsFile: string, results: readonly ItemResult[]): Promise<void> {
   await mkdir(folder, { recursive: true });
   const file = join(folder, 'results.json');
   const before = await readFile(file, 'utf8').then(
@@ -21,8 +21,7 @@ export async function writeReport(folder: string, results: readonly ItemResult[]
   const all = merged(before, results);
   await writeFile(file, `${JSON.stringify(all, undefined, 2)}\n`);
   await writeFile(join(folder, 'results.md'), benchmarkPage(all));
-  await writeFile(join(folder, 'details.md'), markdown(all));
-  for (const each of all.filter(isDrawn)) await writeFile(join(folder, `${each.item}.svg`), plot(each));
+  await writeFile(detailsFile, markdown(all));
 }
 
 /** The newer result of each item, in the order in which items run. Each new figure remembers the one that it replaces. */
@@ -71,17 +70,18 @@ const factsText = (facts: Facts): string =>
     .map(([name, value]) => `${name} ${value}`)
     .join(', ');
 
-/** The second page: missed goals, then one table for each item. */
+/** The page for contributors: missed goals, then one table for each item. */
 export function markdown(results: readonly ItemResult[]): string {
   const measurements = results.flatMap((each) => each.measurements);
   const goals = measurements.filter(({ verdict }) => verdict !== 'shown');
   const missed = goals.filter(({ verdict }) => verdict === 'missed');
   const losses = missed.map((each) => [each.item, each.what, measuredText(each), goalText(each.goal)]);
   return `${[
-    '# All figures of `make bench`',
-    '[results.md](results.md) has the main figures. Numbers depend on the machine, which each section names. ' +
-      'The column "before" has the ratio of the run before, or its value where there is no baseline. ' +
-      '[results.json](results.json) also has profiles and the longer notes. Made by bench; do not edit.',
+    '<!-- Generated from bench/report.ts by `make bench`: do not edit. -->',
+    '# All benchmark results',
+    'This page has every figure of `make bench`, and [the page for users](../bench/results.md) explains the main ones. The method of each benchmark is described in its file in the folder `bench`.',
+    'A baseline is measured in the same run as its figure, and the ratio is the figure divided by the baseline. The spread is the lowest and the highest ratio of the rounds. ' +
+      'The column "before" has the ratio of the previous run, or its value where there is no baseline. [results.json](../bench/results.json) also has the longer notes.',
     '## Goals',
     `${goals.length - missed.length} of ${goals.length} goals are met.${missed.length === 0 ? '' : ' Missed:'}`,
     ...(missed.length === 0 ? [] : [table(['item', 'what', 'measured', 'goal'], losses)]),
@@ -126,47 +126,5 @@ function section(result: ItemResult): string {
           table(['what', 'measured', 'baseline', 'ratio', 'spread', 'before', 'goal'], rows),
         ]),
     ...(notes.length === 0 ? [] : [notes.join('\n')]),
-    ...(isDrawn(result) ? [`![${title}](${item}.svg)`] : []),
   ].join('\n\n');
-}
-
-/** Whether there is anything to draw: of what has no ceiling nothing is. */
-const isDrawn = ({ measurements }: ItemResult): boolean => measurements.some(({ ratio }) => ratio !== undefined);
-
-const bar = { height: 18, gap: 10, left: 430, width: 380, text: 12 } as const;
-
-/** Bars of the ratios to the ceilings (its line at 1). */
-export function plot({ title, measurements }: Pick<ItemResult, 'title' | 'measurements'>): string {
-  const drawn = measurements.flatMap((each) =>
-    each.ratio === undefined || !Number.isFinite(each.ratio) ? [] : [{ ...each, ratio: each.ratio }],
-  );
-  const most = Math.max(1.25, ...drawn.map(({ ratio }) => ratio));
-  const scale = (ratio: number): number => bar.left + (ratio / most) * bar.width;
-  const height = 50 + drawn.length * (bar.height + bar.gap);
-  const colours = { met: '#2e7d32', missed: '#c62828', shown: '#5c7080' } as const;
-  const bars = drawn.map(({ what, ratio, verdict }, index) => {
-    const y = 40 + index * (bar.height + bar.gap);
-    return [
-      `<text x="${bar.left - 8}" y="${y + 13}" text-anchor="end">${escapeXml(shortened(what))}</text>`,
-      `<rect x="${bar.left}" y="${y}" width="${(scale(ratio) - bar.left).toFixed(1)}" height="${bar.height}" fill="${colours[verdict]}"/>`,
-      `<text x="${(scale(ratio) + 5).toFixed(1)}" y="${y + 13}">${rounded(ratio)}</text>`,
-    ].join('\n');
-  });
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="880" height="${height}" font-family="sans-serif" font-size="${bar.text}">`,
-    `<rect width="100%" height="100%" fill="white"/>`,
-    `<text x="10" y="20" font-weight="bold">${escapeXml(title)}: ratio to the baseline (line at 1)</text>`,
-    ...bars,
-    `<line x1="${scale(1).toFixed(1)}" y1="32" x2="${scale(1).toFixed(1)}" y2="${height - 8}" stroke="black" stroke-dasharray="4 3"/>`,
-    '</svg>',
-    '',
-  ].join('\n');
-}
-
-function shortened(text: string): string {
-  return text.length <= 66 ? text : `${text.slice(0, 65)}…`;
-}
-
-function escapeXml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -120,7 +120,6 @@ async function measure(): Promise<Found> {
           costs.ours.rounds.map(({ wall }, round) => [wall, costs.bare.rounds[round]!.wall]),
         ),
         unit: 's',
-        ...(count === Math.max(...counts) && { headline: `A controller starts beside ${pods}` }),
         note: `CPU time: ours ${costs.ours.cpu.toFixed(1)} s, the bare program ${costs.bare.cpu.toFixed(1)} s; both are started from nothing. The Lease was handed back. Last round: ${phases.at(-1)}.${times.length > 0 ? ` ${profiled}` : ''}`,
       },
       {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type Finding, judged, median, paired, quantile } from '../../../bench/measurement.ts';
 import { benchmarkPage } from '../../../bench/page.ts';
-import { goalText, type ItemResult, markdown, merged, plot } from '../../../bench/report.ts';
+import { goalText, type ItemResult, markdown, merged } from '../../../bench/report.ts';
 import { interleave, rounded } from '../../../bench/runner.ts';
 
 const finding: Finding = {
@@ -81,25 +81,22 @@ describe('the report of make bench', () => {
     assert.equal(goalText({ of: 'value', atMost: 2 }), '≤ 2');
   });
 
-  it('begins with the main figures, each with baseline, spread, goal and sizes', () => {
+  it('explains a figure to users in sentences, without its goal', () => {
     const main = {
       ...finding,
       ceiling,
-      headline: 'New pods',
-      ratios: [0.7, 0.8, 1],
+      what: '50,000 pods in place: start → first new pod served',
+      unit: 's',
+      sizes: { REST: '10000,50000' },
       goal: { of: 'ratio', atLeast: 0.9 },
     } as const;
     const page = benchmarkPage([result([finding, main])]);
-    assert.deepEqual(page.match(/^\|.*/gm)?.slice(2), [
-      '| New pods | 8.00 /s | 10.0 /s: nobody behind | **0.800** (0.700 to 1.00) |',
-    ]);
-    assert.match(page, /`restart` starts a controller/);
-    assert.doesNotMatch(page, /missed|PODS/);
+    assert.match(page, /already had 50,000 pods\. After \*\*8 seconds\*\*, .* took 10 seconds\./);
+    assert.doesNotMatch(page, /missed|0\.9|<&>|How fast does a pod start/);
   });
 
   it('says when only the tolerance meets a goal', () => {
-    const page = (atLeast: number) =>
-      markdown([result([{ ...finding, ceiling, headline: 'New pods', goal: { of: 'ratio', atLeast } }])]);
+    const page = (atLeast: number) => markdown([result([{ ...finding, ceiling, goal: { of: 'ratio', atLeast } }])]);
     assert.match(page(0.82), /≥ 0\.82 × baseline: met within 5 % \|/);
     assert.match(page(0.8), /≥ 0\.8 × baseline: met \|/);
   });
@@ -120,14 +117,6 @@ describe('the report of make bench', () => {
         ['images', []],
       ],
     );
-  });
-
-  it('draws a bar for each ratio, in well-formed SVG', () => {
-    const svg = plot(
-      result([finding, { ...finding, ceiling }, { ...finding, ceiling: { what: 'none', value: Number.NaN } }]),
-    );
-    assert.equal(svg.match(/<rect x=/g)?.length, 1);
-    assert.match(svg, />pods &lt;&amp;&gt;</);
   });
 
   it('writes numbers with three digits that count', () => {
