@@ -1,6 +1,8 @@
 /** The health of what all other features of a node need: Open vSwitch, ovn-controller, and the node's end of the tunnels. */
+
 import { hasPhysicalPorts } from '../../model/addressing/physical.ts';
-import { type Finding, noNetworkConfig, remark } from '../../model/verdict.ts';
+import { missingConfig } from '../../model/role.ts';
+import { type Finding, remark } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { tunnelOverhead } from '../../net/tunnel.ts';
 import type { World } from '../../store/store.ts';
@@ -111,7 +113,7 @@ function missingReference(world: World<AgentInputs>, node: string): Finding | un
       reason: 'NodeNotFound',
       message: `There is no Node ${node}. Delete this NodeNetwork, or correct its name.`,
     };
-  if (!world.get('NetworkConfig', 'default')) return noNetworkConfig;
+  if (!world.get('NetworkConfig', 'default')) return missingConfig(world);
   const address = wantedTunnelAddress(world, node);
   if (address === undefined)
     return {
