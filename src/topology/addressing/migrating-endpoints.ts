@@ -4,26 +4,18 @@
  * EndpointSlice of its own for that time. That slice is also the record that the machine was ready, because a drain deletes the old pod.
  */
 import type { Inputs, IPFacts } from '../../model/facts.ts';
-import {
-  claimedAddresses,
-  ipsOfMachine,
-  migrationPodsOfNamespace,
-  podsOfMachine,
-  slicesOfService,
-} from '../../model/indexes.ts';
+import { claimedAddresses, ipsOfMachine, migrationPodsOfNamespace, podsOfMachine } from '../../model/indexes.ts';
 import type { Endpoint, EndpointSliceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { slicesBehind } from '../../model/service-slices.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { incomingPod, presentPodKey } from './ip.ts';
 
 /** The key of the clock that runs from the guest's arrival in a pod until the pod is ready, or should have been. */
 export const readinessClockOf = (pod: string): string => `Pod ${pod}`;
 
-const slicesOf = (world: World<Inputs>, service: string): readonly EndpointSliceFacts[] =>
-  world.list(slicesOfService, service).map((key) => world.get('EndpointSlice', key)!);
-
 /** Whether one of the controller's slices lists the IP as serving. */
 const isListed = (world: World<Inputs>, service: string, ip: IPFacts): boolean =>
-  slicesOf(world, service).some(
+  slicesBehind(world, service).some(
     ({ isOwn, endpoints }) =>
       isOwn && endpoints.some(({ address, serving }) => serving && claimedAddresses(ip).includes(address)),
   );
@@ -51,7 +43,7 @@ export function migratingEndpoints(world: World<Inputs>, key: string): readonly 
   const service = world.get('Service', key);
   if (!service?.hasSelector || service.publishesAll || !world.derive(hasMigrationPods, service.meta.namespace))
     return [];
-  return slicesOf(world, key)
+  return slicesBehind(world, key)
     .filter(({ isOwn }) => !isOwn)
     .map((slice) => ({
       ...slice,

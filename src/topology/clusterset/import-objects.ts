@@ -18,6 +18,7 @@ import type { Inputs } from '../../model/facts.ts';
 import type { Endpoint, ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import type { Meta } from '../../model/meta.ts';
 import { nameHash } from '../../model/name-hash.ts';
+import { slicesBehind } from '../../model/service-slices.ts';
 import { type Family, familyOf } from '../../net/address.ts';
 import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -27,7 +28,6 @@ import { clusterName } from '../peerings/remote.ts';
 import { type Import, importOf, servingPorts } from '../services/imports.ts';
 import { remoteGroups } from '../services/remote-endpoints.ts';
 import { serviceInVpcs } from '../services/service-vpcs.ts';
-import { slicesBehind } from './offered-exports.ts';
 
 const made = { [labels.managedBy]: 'controller' };
 

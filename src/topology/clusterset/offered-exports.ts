@@ -1,9 +1,8 @@
 /** Which exported Services this cluster offers to another one, and with which endpoints. */
 import type { ClusterOfferEndpoint, ClusterOfferService, ClusterOfferSlice } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { slicesOfService, unproxiedSlices } from '../../model/indexes.ts';
-import type { EndpointSliceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { compare } from '../../model/precedence.ts';
+import { slicesBehind } from '../../model/service-slices.ts';
 import { isInRanges } from '../../net/cidr.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -11,12 +10,6 @@ import { entriesOf, mostEntries, mostServices } from '../clusters/heard-services
 import { offerPort, ownExport } from '../services/imports.ts';
 import { agreedPeerings } from '../services/remote-peerings.ts';
 import { isBehindPeer, outside, placeOf, servingVpcs } from '../services/service-vpcs.ts';
-
-/** The EndpointSlices of a Service, headless or not. */
-export const slicesBehind = (world: World<Inputs>, key: string): readonly EndpointSliceFacts[] =>
-  [...world.list(slicesOfService, key), ...world.list(unproxiedSlices, key)].map(
-    (each) => world.get('EndpointSlice', each)!,
-  );
 
 /** The pods behind an exported Service. */
 interface Pods {

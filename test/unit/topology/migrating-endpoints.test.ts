@@ -31,7 +31,8 @@ function launcher([name, state]: [string, string]): AnyObject {
 }
 
 /** The pod that the controller's slice lists after each step. */
-function listedAfter(...steps: readonly Step[]): string {
+function listedBehind(clusterIP: string, ...steps: readonly Step[]): string {
+  const headless = clusterIP === 'None' && { 'service.kubernetes.io/headless': '' };
   let written: readonly AnyObject[] = [];
   const listed = steps.map((step) => {
     const endpoints = Object.entries(step).map(([name, state]) => ({
@@ -42,12 +43,12 @@ function listedAfter(...steps: readonly Step[]): string {
     const store = storeOf([
       ...Object.entries(step).map(launcher),
       ...written,
-      named('Service', 's', { spec: { selector: { app: 'm' }, clusterIPs: ['10.96.0.9'], ports: [{ port: 22 }] } }),
+      named('Service', 's', { spec: { selector: { app: 'm' }, clusterIPs: [clusterIP], ports: [{ port: 22 }] } }),
       named(
         'EndpointSlice',
         's',
         { addressType: 'IPv4', ports: [{ port: 22 }], endpoints },
-        { labels: { 'kubernetes.io/service-name': 's' } },
+        { labels: { 'kubernetes.io/service-name': 's', ...headless } },
       ),
       named('IP', 'm', {
         spec: { subnet: 'web', addresses: ['10.1.0.9'], target: { kind: 'VirtualMachine', name: 'm' } },
@@ -62,6 +63,8 @@ function listedAfter(...steps: readonly Step[]): string {
   return listed.join(' ');
 }
 
+const listedAfter = (...steps: readonly Step[]) => listedBehind('10.96.0.9', ...steps);
+
 describe("the controller's EndpointSlice for a migrating machine", () => {
   const copying = { p1: 'ready listed', p2: '' };
   const moved = { p1: 'exited', p2: 'arrived' };
@@ -72,6 +75,10 @@ describe("the controller's EndpointSlice for a migrating machine", () => {
       listedAfter({ p1: 'ready listed' }, copying, { p1: 'exited', p2: '' }, moved, ...after),
       '- p1 p1 p2 p2 p2 - -',
     );
+  });
+
+  it('keeps the DNS record of a headless Service', () => {
+    assert.equal(listedBehind('None', copying, moved, { p2: 'arrived ready listed' }), 'p1 p2 -');
   });
 
   it('does not list a machine that failed its probe before the move', () => {
