@@ -18,6 +18,8 @@ export interface VirtualMachineReference {
   readonly arrived?: true;
   /** Of a pod in which the guest has arrived: the seconds within which the pod becomes ready if the guest is healthy. */
   readonly readyWithin?: number;
+  /** When the guest arrived, in milliseconds since 1970 by the clock of its new node. */
+  readonly arrivedAt?: number;
   /** The container of the guest has exited. A sidecar can keep the pod running for ever. */
   readonly exited?: true;
   /** What the guest learns by DHCP. */
@@ -69,12 +71,15 @@ export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | und
   const isIncoming = Boolean(labels[migrationLabel]);
   const node = pod.spec?.nodeName;
   const runsGuest = arrivalAnnotation in annotations || (node !== undefined && labels[guestNodeLabel] === node);
+  // KubeVirt writes Go's default format, which ends with the name of the time zone: 2026-01-01 12:00:00 +0100 CET.
+  const arrivedAt = Date.parse(annotations[arrivalAnnotation]?.split(' ', 3).join(' ') ?? '');
   return {
     name: instance.name,
     uid: instance.uid,
     dns: dnsOf(pod),
     ...(isIncoming ? { incoming: true } : {}),
     ...(isIncoming && runsGuest ? { arrived: true, readyWithin: secondsUntilReady(pod) } : {}),
+    ...(Number.isNaN(arrivedAt) ? {} : { arrivedAt }),
     ...(hasGuestExited(pod) ? { exited: true } : {}),
   };
 }

@@ -39,7 +39,8 @@ export async function startLauncher(cluster: Cluster, name: string, options: Lau
 
 /** Marks the target of a migration as KubeVirt does when the guest runs there. The old pod stays, as one with a hook sidecar does. */
 export async function reportArrival(cluster: Cluster, { name, namespace }: RunningPod): Promise<void> {
-  const annotations = { 'kubevirt.io/migration-target-ready-timestamp': new Date().toISOString() };
+  const now = `${new Date().toISOString().slice(0, 19).replace('T', ' ')} +0000 UTC`;
+  const annotations = { 'kubevirt.io/migration-target-ready-timestamp': now };
   await cluster.bed.kube.api.call('PATCH', `/api/v1/namespaces/${namespace}/pods/${name}`, {
     metadata: { annotations },
   });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { Clock } from '../../../../operator/controller/clock.ts';
 import type { ClockFacts, Inputs, IPFacts, MirrorSessionFacts } from '../../../../src/model/facts.ts';
+import { sources } from '../../../../src/model/sources.ts';
 import type { Line } from '../../../../src/reconcile/line.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 
@@ -86,6 +87,27 @@ describe('the clock', () => {
     assert.equal(isOver('b', false), false);
     time.up += 30_000;
     assert.equal(isOver('b', false), true);
+    clock.stop();
+  });
+
+  it("continues the wait for a migrated machine's pod after a restart, and otherwise ignores the date of its node", () => {
+    const { clock, facts, time } = setUp();
+    const isOver = (name: string, arrival: string) => {
+      const metadata = {
+        uid: name,
+        ownerReferences: [{ apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance' }],
+        labels: { 'kubevirt.io/migrationJobUID': 'x' },
+        annotations: { 'kubevirt.io/migration-target-ready-timestamp': arrival },
+      };
+      clock.putPod(name, sources.Pod.facts({ metadata } as never));
+      return facts.get(`Pod ${name}`)?.expired;
+    };
+    const [minuteAgo, twentySecondsAgo] = ['2025-12-31 23:59:00 +0000 UTC', '2026-01-01 00:59:40 +0100 CET'];
+    assert.deepEqual([isOver('a', minuteAgo), isOver('b', twentySecondsAgo), isOver('c', '?')], [true, false, false]);
+    time.up += 10_000;
+    assert.equal(isOver('b', twentySecondsAgo), true);
+    time.up += 3_600_000;
+    assert.equal(isOver('d', minuteAgo), false);
     clock.stop();
   });
 
