@@ -1075,6 +1075,16 @@ export const reasonEntries = [
     cure: 'Give the VirtualMachine a macAddress that is not in use, and restart it. If you set spec.mac in the IP object, use the same value for macAddress.',
   },
   {
+    reason: 'MACUnavailable',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['IP'],
+    endedBy: 'person',
+    meaning:
+      'A pod or virtual machine does not start, because it requests a MAC address from Multus that its additional interface cannot get.',
+    cure: 'Request a MAC address that no other interface in the Subnet uses. If you set spec.mac in the IP object, request that MAC address.',
+  },
+  {
     reason: 'PodHasOtherAddress',
     type: 'Ready',
     status: 'False',

@@ -204,6 +204,26 @@ describe('the IP of a virtual machine', () => {
       assert.equal(requested(text, ours), undefined);
   });
 
+  it('says why an additional interface with a MAC that is in use never comes up', () => {
+    const mac = '02:00:00:00:00:ab';
+    const annotations = { 'k8s.v1.cni.cncf.io/networks': JSON.stringify([{ name: 'storage', mac }]) };
+    const ready = (target: object, ...others: readonly AnyObject[]) => {
+      const second = withSpec(ip({ ...onFirst, attachment: { name: 'storage' } }), { interface: 'net1', target });
+      const store = storeOf([...small, launcher('p1', 'n1', 'i1', { annotations }), second, ...others]);
+      store.put('Programming', 'IP/t/m', { state: 'programmed' } as Inputs['Programming']);
+      const { reason, message } = report(store.world, 't/m')!.verdicts.Ready!;
+      return `${reason}: ${message}`;
+    };
+    const holder = object({ kind: 'IP', metadata: { name: 'o', namespace: 't' }, spec: { subnet: 'web', mac } });
+    const [vm, pod] = [
+      { kind: 'VirtualMachine', name: 'm' },
+      { kind: 'Pod', name: 'p1' },
+    ];
+    for (const target of [vm, pod]) assert.match(ready(target, holder), /^MACUnavailable: .* is in use in Subnet web/);
+    assert.match(ready(vm), /^WaitingForPort/, "a machine's IP is about to take a free MAC");
+    assert.match(ready(pod), /^MACUnavailable: .* already has 0a:58/);
+  });
+
   it('causes a warning if a stop would release it', () => {
     const notices = (...objects: readonly AnyObject[]) =>
       retentionNotices(storeOf([...small, ...objects]).world, 't/m');

@@ -33,6 +33,7 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   NodeUnreachable: { needs: 'a node', test: 'unit/kinds/ip/cases/node-unreachable.out.yaml' },
   WaitingForPort: { needs: 'a node', test: 'unit/kinds/ip/cases/of-an-additional-interface.out.yaml' },
   PortDown: { needs: 'a node', test: 'unit/kinds/ip/cases/releasing-while-the-port-is-up.out.yaml' },
+  MACUnavailable: { needs: 'a node', test: 'unit/allocation/virtual-machines.test.ts' },
   MACMismatch: { needs: 'a node', test: 'unit/allocation/virtual-machines.test.ts' },
   NotRequested: { needs: 'a node', test: 'integration/simulation/attachments.test.ts' },
   NextHopDown: { needs: 'a node', test: 'e2e/extended/gateway.test.ts' },

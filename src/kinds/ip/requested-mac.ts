@@ -1,0 +1,44 @@
+/** The condition Ready of an IP whose pod or virtual machine wants another MAC. */
+
+import type { Verdict } from '../../api/index.ts';
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import type { Inputs, IPFacts } from '../../model/facts.ts';
+import type { World } from '../../store/store.ts';
+import { addressesOf, incomingPod, macOfIp, podKeyOf } from '../../topology/addressing/ip.ts';
+import { hasFixedMac, isMacFree, macToAdopt, requestedMac } from '../../topology/addressing/requested-macs.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+
+/** A port that is up, and drops what its virtual machine sends: KubeVirt gives the guest the MAC of its template. */
+export function otherMac(world: World<Inputs>, ip: IPFacts): Verdict | undefined {
+  const pod = ip.spec.target?.kind === 'VirtualMachine' ? world.get('Pod', podKeyOf(ip)) : undefined;
+  const message = pod && mismatchMessage(world, ip, pod);
+  return message ? { status: 'False', reason: 'MACMismatch', message } : undefined;
+}
+
+/** An additional interface that the agent refuses to connect, because the IP will never get the MAC that the pod requests from Multus. */
+export function refusedMac(world: World<Inputs>, ip: IPFacts): Verdict | undefined {
+  if (ip.spec.interface === mainInterface) return undefined;
+  const pod = incomingPod(world, ip) ?? world.get('Pod', podKeyOf(ip));
+  const message = pod && macToAdopt(world, ip, pod) === undefined && mismatchMessage(world, ip, pod);
+  return message ? { status: 'False', reason: 'MACUnavailable', message } : undefined;
+}
+
+function mismatchMessage(world: World<Inputs>, ip: IPFacts, pod: Inputs['Pod']): string | undefined {
+  const { meta, spec } = ip;
+  const wanted = requestedMac(world, pod, spec.interface, ip.attachment?.name);
+  const network = wanted && world.derive(subnetNetwork, spec.subnet);
+  if (!wanted || !network) return undefined;
+  const mac = macOfIp(ip, addressesOf(ip, network));
+  if (wanted === mac) return undefined;
+  const isFree = isMacFree(world, spec.subnet, wanted);
+  if (spec.target?.kind !== 'VirtualMachine') {
+    const cause = isFree
+      ? `but this IP already has ${mac}. Request that MAC`
+      : `which is in use in Subnet ${spec.subnet}. Request another MAC`;
+    return `Pod ${pod.meta.name} requests MAC ${wanted}, ${cause}, and create the pod again.`;
+  }
+  let fix = 'Restart the machine, which gives the guest and the port the new MAC.';
+  if (hasFixedMac(ip)) fix = `Write the same MAC into spec.mac of IP ${meta.name}.`;
+  if (!isFree) fix = `That macAddress is in use in Subnet ${spec.subnet}: choose another one, and restart the machine.`;
+  return `VirtualMachine ${spec.target.name} has macAddress ${wanted}, and its port accepts only ${mac}. ${fix}`;
+}
