@@ -1,4 +1,4 @@
-/** The OpenFlow messages that hand a port over from the old pod of a migrating virtual machine to its new pod. */
+/** The OpenFlow messages and the nftables rule that hand a port over from the old pod of a migrating virtual machine to its new pod. */
 import { addFlow, resubmit } from './agent-flows.ts';
 import { basic, field, paddedMatch, word } from './flow-statistics.ts';
 import { packetOut } from './openflow.ts';
@@ -24,6 +24,23 @@ export function dropStrayResets(port: number): Buffer {
     ['0800', '86dd'].map((type) => drop(port, field(etherType, Buffer.from(type, 'hex')), ...reset)),
   );
 }
+
+const refusalTable = 'table inet subnetes-migration';
+
+export const removeRefusalTable = `add ${refusalTable}\ndelete ${refusalTable}\n`;
+
+/**
+ * An nft script for a pod, which drops the resets with which its kernel refuses connections. Only their sequence number 0 tells them from the
+ * resets of aborted connections (RFC 9293, 3.10.7.1), and OpenFlow cannot match that number. The rule expires like the flows.
+ */
+export const dropRefusals = `${removeRefusalTable}${refusalTable} {
+  set active { type inet_proto; flags timeout; elements = { 6 timeout ${DROP_SECONDS}s }; }
+  chain output {
+    type filter hook output priority 0;
+    oifname != "lo" tcp flags == rst | ack tcp sequence 0 meta l4proto @active drop
+  }
+}
+`;
 
 /** Sends a broadcast with a RARP request (RFC 903) from an OpenFlow port, as QEMU does. OVN then unblocks the port. */
 export function announcement(port: number, mac: string): Buffer {

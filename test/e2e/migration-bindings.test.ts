@@ -110,6 +110,10 @@ describe('a live migration before KubeVirt has reported it', function () {
       await eventually('the old pod has sent a reset', 20, async () =>
         /TcpOutRsts/.test((await source.from('nstat', ['-as'])).stdout),
       );
+      const host = family === 'ipv4' ? source.ipv4 : `[${source.ipv6}]`;
+      const connect = () =>
+        client.from('socat', ['-', `TCP:${host}:${ports.echo},connect-timeout=1`]).then(String, String);
+      await eventually('the old pod refuses no connection', 20, async () => /timed out/.test(await connect()));
       passt.signal('SIGUSR1');
       assert.equal(await answered, 1);
       await passt.kill();
@@ -123,5 +127,6 @@ describe('a live migration before KubeVirt has reported it', function () {
         30,
         async () => (await fetchTcp(client.from, source[family]!, ports.web, 1)) === 'old\n',
       );
+      await eventually('the old pod refuses connections again', 20, async () => /refused/.test(await connect()));
     });
 });

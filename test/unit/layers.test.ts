@@ -159,6 +159,7 @@ describe('imports', () => {
 /** What starts `ip`, `tc` or `nft` in the agent although it is no driver, and why. */
 const besideDrivers: Readonly<Record<string, string>> = {
   'pods/': "a pod's own interfaces",
+  'migrations/old-pod.ts': "a rule for a pod's own interface, which expires by itself",
   'uplinks/': 'the move of a NIC',
 };
 

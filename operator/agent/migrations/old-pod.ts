@@ -3,7 +3,13 @@
  * machine's addresses, and gets a copy of each packet until KubeVirt has reported the move.
  */
 import { arrivalFrame } from '../../../src/kernel/conntrack/transfer.ts';
-import { DROP_SECONDS, dropAll, dropStrayResets } from '../../../src/kernel/migration-flows.ts';
+import {
+  DROP_SECONDS,
+  dropAll,
+  dropRefusals,
+  dropStrayResets,
+  removeRefusalTable,
+} from '../../../src/kernel/migration-flows.ts';
 import { runsPasst } from '../../../src/kernel/pod-sockets.ts';
 import { integrationBridge } from '../../../src/model/port-names.ts';
 import type { MigratingPort } from '../../../src/node/pods/migrating-ports.ts';
@@ -19,7 +25,7 @@ const RENEWAL_MS = (DROP_SECONDS * 1000) / 3;
 /** The agent's image has neither cat nor ss. */
 const printUnixSockets = 'while read -r line; do printf "%s\\n" "$line"; done </proc/net/unix';
 
-export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort): { stop(): void } {
+export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort): { stop(): Promise<void> } {
   const rounds = new Rounds((error) =>
     core.log.warn('cannot silence the old pod of a migrating machine', { port, error }),
   );
@@ -27,12 +33,24 @@ export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort
   const arrival = arrivalFrame(port);
   let hasLeft = false;
   let hasPasst: boolean | undefined;
+  let writingRule: Promise<unknown> | undefined;
+
+  const inPod = (...command: readonly string[]) =>
+    runCommand('nsenter', [`--net=${reachable(sandbox.netns)}`, ...command]);
 
   /** passt closes its sockets when the guest stops, which is before the new node can report anything. */
   async function addFlows(): Promise<void> {
     const number = Number(core.database.interfaceRow(sandbox.hostInterface)?.ofport);
     if (number > 0 && (hasLeft || hasPasst))
       await exchange(integrationBridge, hasLeft ? dropAll(number) : dropStrayResets(number), TIMEOUT_MS);
+  }
+
+  /** passt's listening sockets close too. A client whose SYN gets no answer repeats it, and then reaches the new pod. */
+  async function addRule(): Promise<void> {
+    await prepare();
+    if (!hasPasst || hasLeft || rounds.isStopped) return;
+    writingRule = inPod('nft', dropRefusals);
+    await writingRule;
   }
 
   function take(frame: Buffer): void {
@@ -43,18 +61,18 @@ export function silenceOldPod(core: Core, { port, peer, sandbox }: MigratingPort
 
   async function prepare(): Promise<void> {
     if (hasPasst !== undefined) return;
-    const inPod = (...command: readonly string[]) =>
-      runCommand('nsenter', [`--net=${reachable(sandbox.netns)}`, ...command]);
     // Otherwise conntrack calls acknowledgements of the new pod's data invalid and skips masquerade's DNAT, and the kernel resets the connection.
     await inPod('sysctl', '-e', '-q', '-w', 'net.netfilter.nf_conntrack_tcp_be_liberal=1');
     hasPasst = runsPasst(await inPod('dash', '-c', printUnixSockets));
   }
 
-  for (const work of [prepare, addFlows, () => channel.listen(take, rounds.warn)]) void rounds.repeat(RENEWAL_MS, work);
+  for (const work of [addRule, addFlows, () => channel.listen(take, rounds.warn)]) void rounds.repeat(RENEWAL_MS, work);
   return {
-    stop() {
+    async stop() {
       rounds.stop();
       channel.close();
+      // The pod stays if the migration has failed, and may be gone otherwise.
+      await writingRule?.finally(() => inPod('nft', removeRefusalTable)).catch(() => undefined);
     },
   };
 }
