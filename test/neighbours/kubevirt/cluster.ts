@@ -6,6 +6,7 @@ import { run } from '../../../tools/command.ts';
 import { demoImages } from '../../../tools/demo/images.ts';
 import { kubectlProgram } from '../../../tools/kubectl.ts';
 import { routeToPods } from '../../conformance/pod-routes.ts';
+import type { BedOptions } from '../../support/bed/bed.ts';
 import { bundledImages } from '../../support/bed/bundled.ts';
 import { Cluster, podCidrs } from '../../support/bed/cluster.ts';
 import { clusterDns } from '../../support/bed/cluster-dns.ts';
@@ -18,6 +19,9 @@ export const guestImage = 'localhost/guest:v1.9.0';
 const plainDevices = `mkdir /run/dev; mount -t tmpfs -o mode=755 dev /run/dev; cd /dev
   cp -a --parents null zero full random urandom tty ptmx kmsg fd stdin stdout stderr net/tun /run/dev; chmod 666 /run/dev/net/tun
   for each in pts shm; do mkdir /run/dev/$each; mount --bind $each /run/dev/$each; done; mount --rbind /run/dev /dev`;
+
+/** OVN's databases and KubeVirt's operator run on such a node. */
+const labelControlPlane = 'kubectl label --overwrite node n1 node-role.kubernetes.io/control-plane=';
 
 /** Runs shell lines in this folder as the cluster's admin, with the command `subnetes`. */
 export async function shell({ bed }: Cluster, lines: string): Promise<string> {
@@ -33,14 +37,17 @@ export async function shell({ bed }: Cluster, lines: string): Promise<string> {
 }
 
 /** @param built the folder of tools/neighbours/kubevirt */
-export async function startNodes(built: string): Promise<Cluster> {
+export async function startNodes(
+  built: string,
+  { preloaded = [], ...options }: BedOptions = { openVSwitch: false, preloaded: bundledImages },
+): Promise<Cluster> {
   const images = async () => ({ name: guestImage, archive: join(built, 'images.tar') });
   return Cluster.bare({
     kubelets: true,
-    openVSwitch: false,
+    ...options,
     external: true,
     memoryLimit: '1500MiB',
-    preloaded: [...bundledImages, images],
+    preloaded: [...preloaded, images],
     ownImages: await demoImages(console.error),
   });
 }
@@ -50,17 +57,22 @@ export async function installAll(cluster: Cluster, built: string): Promise<void>
   await removePlugins(bed);
   // The API server calls KubeVirt's webhooks at their pods' addresses.
   await routeToPods(bed, podCidrs);
+  await cluster.apply(...clusterDns(bed.images.agnhost));
+  await shell(cluster, `${labelControlPlane}\nsubnetes install --datapath userspace --timeout 10m`);
+  await installKubeVirt(cluster, built);
+}
+
+/** Installs Multus and KubeVirt in a cluster that has a network plugin. */
+export async function installKubeVirt(cluster: Cluster, built: string): Promise<void> {
   const digest = (await readFile(join(built, 'guest-digest'), 'utf8')).trim();
-  for (const { machine, kubelet } of bed.nodes) {
+  for (const { machine, kubelet } of cluster.bed.nodes) {
     await machine?.exec('sh', ['-ec', plainDevices]);
     // The target of a migration names the guest's image by its digest.
     await kubelet.ctr('images', 'tag', guestImage, `localhost/guest@sha256:${digest}`);
   }
-  await cluster.apply(...clusterDns(bed.images.agnhost));
   await shell(
     cluster,
-    `kubectl label node n1 node-role.kubernetes.io/control-plane=
-    subnetes install --datapath userspace --timeout 10m
+    `${labelControlPlane}
     kubectl apply -f multus.yaml
     kubectl create namespace kubevirt
     "${built}/bin/operator-manifest" | kubectl apply --server-side -f -

@@ -1,12 +1,10 @@
 // The real KubeVirt and Multus with emulated guests. Each machine is in a private Vpc, and has a Service, a floating address, a probe, a policy
 // and a second interface. docs/contribute/kubevirt.md describes the build.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import { run } from '../../../tools/command.ts';
 import { neighbourPrograms } from '../../../tools/neighbours/index.ts';
+import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
 import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
 import { distribution } from '../../support/bed/distribution.ts';
 import type { ExternalHost } from '../../support/bed/external.ts';
@@ -16,9 +14,16 @@ import { serveIdle, wakeClients } from '../../support/packets/idle-connections.t
 import { BURST, countBursts, limitAndMirror } from '../../support/packets/limited-burst.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { installAll, shell, startNodes } from './cluster.ts';
-import { guestPorts, guideBlocks, guideObjects, type Machine, machines, manifestOf } from './machines.ts';
-
-const namespace = 'office';
+import { assertAnswers, measurePauses, printDowntime, send, startMigration } from './guests.ts';
+import {
+  chosenMachines,
+  guestPorts,
+  guideBlocks,
+  guideObjects,
+  type Machine,
+  manifestOf,
+  namespace,
+} from './machines.ts';
 
 describe('KubeVirt and Multus', function () {
   this.timeout(900_000);
@@ -30,11 +35,11 @@ describe('KubeVirt and Multus', function () {
   const kubectl = (...args: readonly string[]) => cluster.kubectl('-n', namespace, ...args);
   const shown = (object: string, path: string) => kubectl('get', object, '-o', `jsonpath={${path}}`);
   const wait = (object: string, condition: string) => cluster.wait(object, condition, 120, '-n', namespace);
-  const serviceOf = (app: string, port: number, name = app) => ({
+  const serviceOf = (app: string, port: number, name = app, spec = {}) => ({
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name, namespace },
-    spec: { selector: { app }, ports: [{ port }] },
+    spec: { selector: { app }, ports: [{ port }], ...spec },
   });
 
   before(async function () {
@@ -71,66 +76,29 @@ describe('KubeVirt and Multus', function () {
     ];
   }
 
-  const send = async (netns: string, address: string, port: number, line: string) =>
-    (await run('socat', ['-t', '30', '-', `TCP:${address}:${port},connect-timeout=3`], { netns, input: `${line}\n` }))
-      .stdout;
   const inGuest = async (machine: Machine, line: string) =>
     send(client.netns, (await interfacesOf(machine)).main.ipv4, guestPorts.shell, line);
 
   async function assertReachable(machine: Machine): Promise<void> {
     await wait(`vm/${machine.name}`, 'condition=Ready');
-    for (const { path, netns, address } of await pathsTo(machine))
-      await eventually(
-        `${machine.name} answers by ${path}`,
-        30,
-        async () => (await send(netns, address, guestPorts.echo, 'x').catch(String)) === 'x\n',
-      );
+    await assertAnswers(await pathsTo(machine));
   }
 
-  async function startMigration({ name: vmiName }: Machine): Promise<string> {
-    const metadata = { name: `${vmiName}-${Date.now()}`, namespace };
-    await cluster.apply({
-      apiVersion: 'kubevirt.io/v1',
-      kind: 'VirtualMachineInstanceMigration',
-      metadata,
-      spec: { vmiName },
-    });
-    return `vmim/${metadata.name}`;
-  }
-
-  /** Prints the pauses of each path. Asserts that an open connection on each path survives, and that no new one is refused. */
+  /** Also asserts that the machine keeps its record in a headless Service, and that the nodes' BFD session stays up. */
   async function underTraffic(machine: Machine, action: () => Promise<unknown>): Promise<void> {
-    // An emulated guest is slow for a while after the move. Its own clock does not count the downtime.
-    await inGuest(machine, 'mkfifo /tmp/stop; (cat /tmp/stop | probe open 127.0.0.1:22) </dev/null >/tmp/pause 2>&1 &');
-    const probes = (await pathsTo(machine)).flatMap(({ path, netns, address }) =>
-      ['new', 'open'].map((mode) => {
-        const command = ['netns', 'exec', netns, join(built, 'bin/probe'), mode, `${address}:${guestPorts.echo}`];
-        const running = promisify(execFile)('ip', command, { timeout: 600_000 });
-        const result = running.then(
-          ({ stdout }) => ({ path, mode, ...JSON.parse(stdout) }),
-          ({ stderr }) => ({ path, mode, broken: stderr || 'no answer' }),
-        );
-        return { child: running.child, result };
-      }),
-    );
-    await action().finally(() => {
-      for (const { child } of probes) child.stdin?.end();
-    });
-    const results = await Promise.all(probes.map(({ result }) => result));
-    const own = await inGuest(machine, ': >/tmp/stop; until grep . /tmp/pause; do sleep 1; done');
-    const column = (wanted: string, figure: string) =>
-      results.flatMap((each) => (each.mode === wanted ? `${each.path} ${each[figure]}` : [])).join(', ');
-    console.log(`        seconds with unanswered SYNs: ${column('new', 'lost')}`);
-    console.log(`        longest pause of new connections: ${column('new', 'pause')}`);
-    console.log(
-      `        longest pause of open connections: ${column('open', 'pause')}, inside the guest ${JSON.parse(own).pause}`,
-    );
-    // Debian's passt exits while the guest is paused, and the old pod refuses connections until libvirt has started it again.
-    const mayRefuse = machine.name === 'passt';
-    assert.deepEqual(
-      results.filter(({ broken, refused }) => broken || (refused > 0 && !mayRefuse)),
-      [],
-    );
+    const paths = await pathsTo(machine);
+    const since = new Date().toISOString();
+    const query = ['+short', '@10.96.0.10', `${machine.name}-headless.${namespace}.svc.cluster.local`];
+    const resolve = () => client.from('dig', query).then(({ stdout }) => stdout.trim(), String);
+    await eventually('the headless Service has the machine', 30, async () => (await resolve()) === paths[0]!.address);
+    const answers: Promise<string>[] = [];
+    const timer = setInterval(() => answers.push(resolve()), 1000);
+    await measurePauses(built, paths, action).finally(() => clearInterval(timer));
+    assert.deepEqual([...new Set(await Promise.all(answers))], [paths[0]!.address]);
+    const logs = `kubectl -n subnetes-system logs daemonset/openvswitch -c ovs-vswitchd --since-time ${since}`;
+    // Debian's Open vSwitch lacks receive-buffer.patch.
+    if (chosenOvnBuild() === 'source')
+      assert.deepEqual((await shell(cluster, logs)).match(/.*BFD state change.*/g), null);
   }
 
   /** Waits until the machine's new pod is ready, and prints for how long libvirt has paused the guest. */
@@ -150,21 +118,10 @@ describe('KubeVirt and Multus', function () {
       );
       return JSON.parse(slices).items.length === 1;
     });
-    const job = await kubectl(
-      'exec',
-      main.pod,
-      '-c',
-      'compute',
-      '--',
-      'virsh',
-      'domjobinfo',
-      '--completed',
-      `${namespace}_${machine.name}`,
-    ).catch(String);
-    console.log(`        ${/Total downtime:.*/.exec(job)?.[0] ?? 'libvirt reports no downtime'}`);
+    await printDowntime(cluster, machine.name, main.pod);
   }
 
-  for (const [index, machine] of machines.entries())
+  for (const [index, machine] of chosenMachines().entries())
     describe(`the machine ${machine.name}`, () => {
       const { name } = machine;
       const runStrategy = (value: string) =>
@@ -176,6 +133,7 @@ describe('KubeVirt and Multus', function () {
         await cluster.apply(
           manifestOf(machine),
           serviceOf(name, guestPorts.echo),
+          serviceOf(name, guestPorts.echo, `${name}-headless`, { clusterIP: 'None' }),
           ip(`${name}-outside`, namespace, 'campus', floating),
         );
         await assertReachable(machine);
@@ -204,7 +162,7 @@ describe('KubeVirt and Multus', function () {
         const before = await connection();
         const { main } = await interfacesOf(machine);
         await underTraffic(machine, async () => {
-          await wait(await startMigration(machine), 'jsonpath={.status.phase}=Succeeded');
+          await wait(await startMigration(cluster, name), 'jsonpath={.status.phase}=Succeeded');
           await wait(`pod/${main.pod}`, 'condition=Ready=False');
           await untilLeft(machine, main.pod);
         });
@@ -256,7 +214,7 @@ describe('KubeVirt and Multus', function () {
         const { main } = await interfacesOf(machine);
         await shell(cluster, 'kubectl apply -f slow-migrations.yaml');
         await underTraffic(machine, async () => {
-          const migration = await startMigration(machine);
+          const migration = await startMigration(cluster, name);
           await wait(migration, 'jsonpath={.status.phase}=Running');
           await wait(`pod/${(await interfacesOf(machine)).main.migration?.pod}`, 'condition=ContainersReady');
           assert.match(
@@ -270,7 +228,30 @@ describe('KubeVirt and Multus', function () {
         assert.equal((await interfacesOf(machine)).main.pod, main.pod);
       });
 
+      it('stays when the migration fails', async () => {
+        const { main } = await interfacesOf(machine);
+        await shell(cluster, 'kubectl apply -f slow-migrations.yaml');
+        await underTraffic(machine, async () => {
+          const migration = await startMigration(cluster, name);
+          await wait(migration, 'jsonpath={.status.phase}=Running');
+          await kubectl('delete', `pod/${(await interfacesOf(machine)).main.migration?.pod}`, '--grace-period=1');
+          await wait(migration, 'jsonpath={.status.phase}=Failed');
+          await eventually('the IP forgets the target', 60, async () => !(await interfacesOf(machine)).main.migration);
+        }).finally(() => shell(cluster, 'kubectl delete -f slow-migrations.yaml'));
+        assert.equal((await interfacesOf(machine)).main.pod, main.pod);
+      });
+
       if (name !== 'db') return;
+
+      it('keeps its macAddress from a second machine, for which why names the cause', async () => {
+        await cluster.apply(manifestOf({ ...machine, name: 'twin' }));
+        await eventually('why names the MAC', 30, async () =>
+          (await shell(cluster, `subnetes why vm/twin -n ${namespace} || true`)).includes(
+            'That macAddress is in use in Subnet office-storage',
+          ),
+        ).finally(() => kubectl('delete', 'vm/twin', '--wait=false'));
+        await assertReachable(machine);
+      });
 
       it('is followed to the new node by flows and capture', async () => {
         const { main } = await interfacesOf(machine);
@@ -288,7 +269,7 @@ describe('KubeVirt and Multus', function () {
         const flows = await start('flows', /watching new connections/);
         const capture = await start('capture', /recording/, '--timeout', '10m', '-w', file);
         try {
-          await wait(await startMigration(machine), 'jsonpath={.status.phase}=Succeeded');
+          await wait(await startMigration(cluster, name), 'jsonpath={.status.phase}=Succeeded');
           await untilLeft(machine, main.pod);
           const { pod } = (await interfacesOf(machine)).main;
           await send(client.netns, main.ipv4, guestPorts.echo, 'after the move');
@@ -303,9 +284,12 @@ describe('KubeVirt and Multus', function () {
       });
 
       it("follows the guide's commands", async () => {
-        const commands = guideBlocks('sh').filter((block) => !block.includes('kubectl delete'));
+        const [verification, troubleshooting] = guideBlocks('sh');
+        const { main } = await interfacesOf(machine);
         await underTraffic(machine, async () => {
-          const printed = await shell(cluster, `cd ${cluster.bed.directory}\n${commands.join('')}`);
+          await shell(cluster, verification!);
+          await untilLeft(machine, main.pod);
+          const printed = await shell(cluster, `cd ${cluster.bed.directory}\n${troubleshooting}`);
           assert.match(printed, /^\d\d:\d\d:\d\d .*virt-launcher-db/m, 'flows shows a connection');
           assert.match(printed, /db.pcap: \d{4,} bytes/);
         });

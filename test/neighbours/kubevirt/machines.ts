@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import { guestImage } from './cluster.ts';
 
+export const namespace = 'office';
+
 const guide = readFileSync(new URL('../../../docs/guides/virtual-machines.md', import.meta.url), 'utf8');
 
 export const guideBlocks = (language: 'yaml' | 'sh'): readonly string[] =>
@@ -18,17 +20,31 @@ export const guestPorts = { echo: 22, shell: 7002 };
 
 /** A machine for each binding. That of the guide is called db. */
 export const machines = [
-  { name: 'db', binding: { bridge: {} } },
-  { name: 'masquerade', binding: { masquerade: {} }, hasSidecar: true },
-  { name: 'tap', binding: { binding: { name: 'l2bridge' } } },
+  { name: 'db', bindingName: 'bridge', binding: { bridge: {} } },
+  { name: 'masquerade', bindingName: 'masquerade', binding: { masquerade: {} }, hasSidecar: true },
+  { name: 'tap', bindingName: 'managedTap', binding: { binding: { name: 'l2bridge' } } },
   // Without a list of ports, passt opens more sockets than its container may have.
-  { name: 'passt', binding: { passtBinding: {}, ports: Object.values(guestPorts).map((port) => ({ port })) } },
+  {
+    name: 'passt',
+    bindingName: 'passt',
+    binding: { passtBinding: {}, ports: Object.values(guestPorts).map((port) => ({ port })) },
+  },
 ].map((each, index) => ({ ...each, floating: `198.18.0.${20 + index}`, mac: `02:00:00:00:70:0${index + 1}` }));
 
 export type Machine = (typeof machines)[number];
 
+/** The machines with the bindings that the variable BINDINGS lists, or all. */
+export function chosenMachines(): readonly Machine[] {
+  const known = machines.map(({ bindingName }) => bindingName);
+  return (process.env.BINDINGS?.match(/\w+/g) ?? known).map((word) => {
+    const machine = machines.find(({ bindingName }) => bindingName.toLowerCase() === word.toLowerCase());
+    if (!machine) throw new Error(`BINDINGS has the unknown binding ${word}: choose from ${known.join(', ')}`);
+    return machine;
+  });
+}
+
 /** The guide's machine with another binding, its second interface, and a kernel in the place of its disk. */
-export function manifestOf({ name, binding, mac, hasSidecar }: Machine): object {
+export function manifestOf({ name, binding, mac, hasSidecar }: Machine) {
   const machine = structuredClone(documents.find(({ kind }) => kind === 'VirtualMachine'));
   const { metadata, spec } = machine.spec.template;
   machine.metadata.name = name;
