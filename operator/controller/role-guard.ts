@@ -19,7 +19,7 @@ import { type Role, roleHas, roleMismatch } from '../../src/model/role.ts';
 import { type Finding, trueFor, verdict } from '../../src/model/verdict.ts';
 import type { Watch } from './watch.ts';
 
-/** Milliseconds between two checks while the roles differ. */
+/** Milliseconds between two checks. */
 const RECHECK_MS = 2_000;
 
 /** The guard of one controller process. */
@@ -28,6 +28,8 @@ export class RoleGuard {
   readonly #client: KubeClient;
   readonly #log: Log;
   #mismatch: Finding | undefined;
+  /** Whether a check has found a NetworkConfig with the controller's role. */
+  #isConfirmed = false;
 
   /** @param client a client that may write without the Lease, because a controller in the wrong role must never take the Lease */
   constructor(role: Role, client: KubeClient, log: Log) {
@@ -41,15 +43,16 @@ export class RoleGuard {
     return this.#mismatch;
   }
 
-  /** Resolves when nothing in the cluster contradicts the controller's role. @throws KubeError */
+  /** Resolves when nothing in the cluster contradicts the controller's role. It also waits for the API server, and for CRDs and RBAC permissions. */
   async waitForAgreement(signal: AbortSignal): Promise<void> {
-    for (;;) {
-      const config = await this.#readConfig(signal);
-      const mismatch = (config && roleMismatch(this.role, config.spec)) ?? (await this.#lostRole(config, signal));
-      if (mismatch && mismatch.message !== this.#mismatch?.message) this.#log.error(mismatch.message);
-      this.#mismatch = mismatch;
-      if (!mismatch) return;
-      if (config) await this.#report(config, mismatch);
+    while (!this.#isConfirmed) {
+      try {
+        await this.#check(signal);
+        if (!this.#mismatch) return;
+      } catch (error) {
+        if (!(error instanceof KubeError) || signal.aborted) throw error;
+        this.#log.warn('cannot read the role of the installation; retrying', { error });
+      }
       await delay(RECHECK_MS, undefined, { signal });
     }
   }
@@ -63,6 +66,15 @@ export class RoleGuard {
         if (this.#mismatch) end(new Error(this.#mismatch.message));
       },
     });
+  }
+
+  async #check(signal: AbortSignal): Promise<void> {
+    const config = await this.#readConfig(signal);
+    const mismatch = (config && roleMismatch(this.role, config.spec)) ?? (await this.#lostRole(config, signal));
+    if (mismatch && mismatch.message !== this.#mismatch?.message) this.#log.error(mismatch.message);
+    this.#mismatch = mismatch;
+    this.#isConfirmed = config !== undefined && !mismatch;
+    if (config && mismatch) await this.#report(config, mismatch);
   }
 
   async #readConfig(signal: AbortSignal): Promise<(NetworkConfig & KubeObject) | undefined> {

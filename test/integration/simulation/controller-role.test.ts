@@ -86,6 +86,14 @@ describe('simulated controllers in the secondary role', function () {
     assert.equal(ports().length, rows.length + 1, 'the router port of the new Subnet');
   });
 
+  scenario('wait for an API server that is away at their start', async () => {
+    for (const program of cluster.programs) cluster.kill(program);
+    cluster.stopApi(20_000);
+    await cluster.time.sleep(60_000);
+    assert.doesNotMatch(cluster.story.join('\n'), /the program ends/);
+    assert.equal(cluster.story.filter((line) => line.includes(' info leading ')).length, 2);
+  });
+
   scenario('change nothing after a manifest has dropped their flag', async () => {
     restartAsPrimary();
     await assertIdle();
