@@ -423,6 +423,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       joinCidrs: ['100.64.0.0/16'],
       nodeLocalCidrs: ['169.254.20.10/32'],
       serviceCidrs: ['10.96.0.0/16'],
+      role: 'Primary',
       misplacedPods: 'Evict',
       quarantineSeconds: 30,
       narrowWatches: 'Enabled',
