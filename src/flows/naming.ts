@@ -1,6 +1,7 @@
 /** Gives names to what a node saw: the ends of the connection, the Service that was called, and who decided. */
 
 import { type AskedPort, joinAddresses, podAcross, podAt, serviceAt } from '../explain/trace/ends.ts';
+import { shownInterface } from '../explain/trace/interfaces.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Flow, FlowDecider, FlowEnd } from '../model/flows/flow.ts';
 import { digestOf, type Mark, readMark, type Sighting } from '../model/flows/sightings.ts';
@@ -165,6 +166,7 @@ export class Naming {
     const podKey = presentPodKey(this.#world, ip);
     const pod = this.#world.get('Pod', podKey);
     const vpc = this.#world.get('Subnet', ip.spec.subnet)?.spec.vpc;
+    const name = shownInterface(this.#world, key);
     return {
       kind: 'Pod',
       address,
@@ -173,6 +175,7 @@ export class Naming {
       ...(pod ? { labels: pod.labels } : {}),
       ...(ip.bound?.node ? { node: ip.bound.node } : {}),
       ...(vpc === undefined ? {} : { vpc }),
+      ...(name === undefined ? {} : { interface: name }),
     };
   }
 

@@ -1,7 +1,7 @@
 /** Counts flows by workload, port and verdict. */
-import type { Flow } from '../model/flows/flow.ts';
+import type { Flow, FlowEnd } from '../model/flows/flow.ts';
 import { compare } from '../model/precedence.ts';
-import { verdictText, workloadName } from './text.ts';
+import { interfaceSuffix, verdictText, workloadName } from './text.ts';
 
 /** The connections that have everything in common but their pods. */
 export interface SummaryRow {
@@ -18,6 +18,8 @@ export interface SummaryRow {
 /** Rows at most: a scan makes one for each port. */
 const MOST = 10_000;
 
+const nameOf = (end: FlowEnd): string => `${workloadName(end)}${interfaceSuffix(end)}`;
+
 /** The rows so far. */
 export class Summary {
   readonly #rows = new Map<string, SummaryRow>();
@@ -26,7 +28,7 @@ export class Summary {
   add(flow: Flow): boolean {
     const { unconfirmed: _, ...certain } = flow;
     const { protocol, port, verdict } = flow;
-    const [from, to, decision] = [workloadName(flow.from), workloadName(flow.to), verdictText(certain)];
+    const [from, to, decision] = [nameOf(flow.from), nameOf(flow.to), verdictText(certain)];
     const key = [from, to, protocol, port, decision].join('\n');
     const before = this.#rows.get(key)?.connections ?? 0;
     if (before === 0 && this.#rows.size >= MOST) return false;

@@ -14,6 +14,9 @@ function endName({ kind, namespace, name, address, domainName }: FlowEnd): strin
 export const workloadName = (end: FlowEnd): string =>
   end.workload ? `${end.workload.kind} ${end.namespace}/${end.workload.name}` : endName(end);
 
+/** ` (net1)` for an end that names its interface. */
+export const interfaceSuffix = (end: FlowEnd): string => (end.interface === undefined ? '' : ` (${end.interface})`);
+
 function deciderName({ kind, namespace, name }: FlowDecider): string {
   if (name === undefined) return unnamed(kind, kind !== 'ClusterNetworkPolicy' && kind !== 'Subnet');
   return `${kind} ${namespace === undefined ? name : `${namespace}/${name}`}`;
@@ -36,5 +39,5 @@ export function flowLine(flow: Flow): string {
   const receiver = port === undefined ? endName(to) : hostPort(endName(to), port);
   const called = service?.name === undefined ? service?.address : `${service.namespace}/${service.name}`;
   const through = called === undefined ? '' : ` through Service ${called}`;
-  return `${endName(from)} → ${receiver} ${protocol}${through} ${verdictText(flow)}`;
+  return `${endName(from)}${interfaceSuffix(from)} → ${receiver}${interfaceSuffix(to)} ${protocol}${through} ${verdictText(flow)}`;
 }

@@ -111,6 +111,12 @@ const features = {
   hybridOverlay: { role: 'Primary', instead: 'Remove the field, and let the other plugin connect these nodes.' },
   dpdk: { role: 'Primary', instead: 'Remove the field. For fast interfaces, use SR-IOV virtual functions.' },
   userspaceDatapath: { role: 'Primary', instead: 'Load the kernel module openvswitch on every node.' },
+  /** Suggested NetworkPolicies would also apply to eth0, whose connections only the primary plugin sees. */
+  policySuggestions: {
+    role: 'Primary',
+    instead:
+      'A NetworkPolicy could also cut connections on eth0, which Subnetes does not see. Write a SecurityGroup from the output of "subnetes flows --summary".',
+  },
   move: { role: 'Primary', instead: 'Uninstall Subnetes, and install it again without --secondary.' },
 } as const satisfies Readonly<Record<string, FeatureEntry>>;
 
@@ -121,6 +127,11 @@ export type RoleFeature = keyof typeof features;
 export type RefusableFeature = {
   [Name in RoleFeature]: (typeof features)[Name] extends { readonly instead: string } ? Name : never;
 }[RoleFeature];
+
+/** The names of the features that have an alternative. The manual lists each of them. */
+export const refusableFeatures: readonly string[] = Object.entries(features).flatMap(([name, entry]) =>
+  'instead' in entry ? name : [],
+);
 
 /** The role that the spec of a NetworkConfig, or any other settings, name. */
 export const roleIn = (spec: { readonly role?: Role | undefined } | undefined): Role => spec?.role ?? 'Primary';

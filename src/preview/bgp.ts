@@ -9,7 +9,7 @@ import { isLastResort, lastResortMessage, unsentPrefixes } from '../topology/bgp
 import { nodesOfPeer, reportedBGP, routerName } from '../topology/bgp/peers.ts';
 import { prefixesOfPeer } from '../topology/bgp/prefixes.ts';
 import { fitnessOf } from '../topology/health/fitness.ts';
-import { podNetwork } from './pod-network.ts';
+import { interfaceNetworks, podNetwork } from './pod-network.ts';
 
 /** What the routers of one BGPPeer begin and cease to hear. A stretched Subnet counts as `VNI 100`. */
 export interface PrefixChange {
@@ -131,6 +131,6 @@ function addressesOf(world: World<Inputs>, kind: string, key: string) {
   if (kind === 'Subnet') return found(world.get('Subnet', key)?.spec.cidrs ?? [], key);
   const ip = kind === 'IP' ? world.get('IP', key) : undefined;
   if (ip) return found([ip.held.ipv4, ip.held.ipv6], ip.spec.subnet);
-  const pod = kind === 'Pod' ? podNetwork(world, key) : undefined;
+  const pod = kind === 'Pod' ? (podNetwork(world, key) ?? [...interfaceNetworks(world, key).values()][0]) : undefined;
   return found(pod?.addresses ?? [], pod?.subnet);
 }

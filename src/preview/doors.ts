@@ -7,6 +7,7 @@ import { isPhysical } from '../model/addressing/physical.ts';
 import { ownNodes } from '../model/hybrid/own-nodes.ts';
 import type { PodFacts, Protocol, ServiceFacts, ServicePort } from '../model/kubernetes/kubernetes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
+import { hasFeature } from '../model/role.ts';
 import { type Family, familyOf } from '../net/address.ts';
 import { formatCidr, isWithin } from '../net/cidr.ts';
 import { internalRanges } from '../net/internal-ranges.ts';
@@ -175,7 +176,7 @@ export function admits(
 export function closedDoors(known: Known, key: string): readonly Door[] {
   const { world } = known;
   const pod = world.get('Pod', key);
-  if (!pod || isolatedBy(world, key, 'ingress').length === 0) return [];
+  if (!pod || !hasFeature(world, 'serviceProxy') || isolatedBy(world, key, 'ingress').length === 0) return [];
   const join = joinBlocks(known, vpcOfPod(known, pod));
   const nodes = world.derive(ownNodes, '');
   return doorsOf(known, pod, new Set()).filter((door) => {

@@ -1,5 +1,6 @@
 /** What the network is for one pod, in terms that people compare: where it is, whom it reaches, how it leaves, what limits it. */
 
+import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { clusterPoliciesBySubject, floatingByTarget, ipsByTarget, targetKey } from '../model/indexes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
@@ -15,7 +16,7 @@ import { type EgressPath, egressOfInterface } from '../topology/egress/egress-pa
 import { floatingWay } from '../topology/egress/floating-addresses.ts';
 import { mirrorPlan } from '../topology/mirrors/mirrors.ts';
 import { mirrorOfNode } from '../topology/mirrors/node-mirror.ts';
-import { isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
+import { ipIsolatedBy, isolatedBy, setsOfPod } from '../topology/policies/pod-set-members.ts';
 import { governingPolicies } from '../topology/qos/qos.ts';
 import { type HybridReach, hybridReach } from './hybrid.ts';
 import { withoutNames } from './name-resolution.ts';
@@ -69,12 +70,24 @@ export interface PodInterface {
   readonly addresses: readonly string[];
 }
 
-/** The network of a pod; `undefined` for one without an address of ours. */
-export function podNetwork(world: World<Inputs>, key: string): PodNetwork | undefined {
+/** The networks of a pod's additional interfaces, by the interfaces' names. */
+export function interfaceNetworks(world: World<Inputs>, key: string): ReadonlyMap<string, PodNetwork> {
+  const pod = world.get('Pod', key);
+  const names = (pod ? additionalIpsOfPod(world, pod) : []).map((ip) => world.get('IP', ip)!.spec.interface);
+  return new Map(
+    names.flatMap((name) => {
+      const network = podNetwork(world, key, name);
+      return network ? [[name, network] as const] : [];
+    }),
+  );
+}
+
+/** The network of a pod, or of one additional interface; `undefined` without an address of ours. */
+export function podNetwork(world: World<Inputs>, key: string, name: string = mainInterface): PodNetwork | undefined {
   const pod = world.get('Pod', key);
   if (!pod || pod.hostNetwork || pod.terminal) return undefined;
   const ip = world
-    .list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name))
+    .list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name, name))
     .flatMap((each) => world.get('IP', each) ?? [])
     .find((each) => each.bound?.uid === pod.meta.uid);
   if (!ip) return undefined;
@@ -83,7 +96,8 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
   const { vpc, name: subnet } = network;
   const addresses = addressesOf(ip, network);
   const egressPaths = world.derive(egressOfInterface, keyOf(ip.meta));
-  const unresolved = withoutNames(world, key, vpc, addresses.map(formatAddress));
+  const isMain = name === mainInterface;
+  const unresolved = isMain ? withoutNames(world, key, vpc, addresses.map(formatAddress)) : undefined;
   const [missingFamily] = predatesSecondFamily(ip, network) ? missingFamilies(ip, network) : [];
   const nodeMirror = world.derive(mirrorOfNode, pod.node)?.interface;
   const hybrid = hybridReach(world, vpc, pod.node, addresses.map(formatAddress));
@@ -97,7 +111,7 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
     ...(hybrid ? { hybrid } : {}),
     egress: egressPaths.map(pathText).join(', else '),
     egressPaths,
-    policies: policiesOf(world, key),
+    policies: policiesOf(world, key, isMain ? undefined : ip),
     clusterPolicies: {
       ingress: clusterPoliciesOf(world, key, 'ingress'),
       egress: clusterPoliciesOf(world, key, 'egress'),
@@ -106,7 +120,7 @@ export function podNetwork(world: World<Inputs>, key: string): PodNetwork | unde
     limits: world.derive(governingPolicies, key).governing,
     mirrors: mirrorsOf(world, pod),
     ...(nodeMirror !== undefined && { nodeMirror }),
-    ...interfacesOf(world, pod),
+    ...(isMain ? interfacesOf(world, pod) : { interfaces: [], floating: floatingOf(world, pod, [name]) }),
   };
 }
 
@@ -137,14 +151,18 @@ const mirrorsOf = (world: World<Inputs>, { meta, labels }: Inputs['Pod']): reado
   });
 
 function interfacesOf(world: World<Inputs>, pod: Inputs['Pod']): Pick<PodNetwork, 'floating' | 'interfaces'> {
-  const { namespace, name } = pod.meta;
   const interfaces = additionalIpsOfPod(world, pod).flatMap((key): readonly PodInterface[] => {
     const ip = world.get('IP', key);
     const network = ip && world.derive(subnetNetwork, ip.spec.subnet);
     if (!network) return [];
     return [{ name: ip.spec.interface, subnet: network.name, addresses: addressesOf(ip, network).map(formatAddress) }];
   });
-  const floating = [undefined, ...interfaces.map((each) => each.name)]
+  return { interfaces, floating: floatingOf(world, pod, [mainInterface, ...interfaces.map(({ name }) => name)]) };
+}
+
+function floatingOf(world: World<Inputs>, pod: Inputs['Pod'], interfaces: readonly string[]): readonly string[] {
+  const { namespace, name } = pod.meta;
+  return interfaces
     .flatMap((each) => [
       targetKey('Pod', namespace, name, each),
       ...(pod.virtualMachine ? [targetKey('VirtualMachine', namespace, pod.virtualMachine.name, each)] : []),
@@ -154,7 +172,6 @@ function interfacesOf(world: World<Inputs>, pod: Inputs['Pod']): Pick<PodNetwork
       const way = world.derive(floatingWay, key);
       return way.state === 'leads' ? way.translations.map(({ outside }) => outside) : [];
     });
-  return { interfaces, floating };
 }
 
 /** `Gateway edge by Egress finance to 203.0.113.0/24`. */
@@ -171,9 +188,11 @@ function pathText({ by, through, gateways, destinations, waiting, service }: Egr
   return `Gateway ${gateways.map(({ name }) => name).join(', ')}${cause}${to}${source}${state}`;
 }
 
-/** The NetworkPolicies and SecurityGroups that limit a pod. */
-export function policiesOf(world: World<Inputs>, pod: string): PodNetwork['policies'] {
+/** The NetworkPolicies and SecurityGroups that limit a pod's eth0, or another interface by its name or its IP. */
+export function policiesOf(world: World<Inputs>, pod: string, on?: string | Inputs['IP']): PodNetwork['policies'] {
   const of = (direction: 'ingress' | 'egress'): readonly string[] =>
-    isolatedBy(world, pod, direction).map(([kind, key]) => `${kind} ${key}`);
+    (typeof on === 'object' ? ipIsolatedBy(world, on, direction) : isolatedBy(world, pod, direction, on)).map(
+      ([kind, key]) => `${kind} ${key}`,
+    );
   return { ingress: of('ingress'), egress: of('egress') };
 }

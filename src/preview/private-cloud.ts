@@ -4,6 +4,7 @@ import type { OutsideQoS } from '../api/generated/types.ts';
 import { ipOfPod } from '../model/addressing/pod-ip.ts';
 import type { Inputs } from '../model/facts.ts';
 import { claimedAddresses, floatingByTarget, targetKey, targetOf } from '../model/indexes.ts';
+import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { virtualAddressesOf, virtualIPsOf } from '../topology/addressing/virtual-ips.ts';
 import { additionalIpsOfPod } from '../topology/attachments/attachments.ts';
@@ -66,6 +67,7 @@ function useOfInterface(world: World<Inputs>, key: string): CloudUse {
 /** The keys of the IPs of a pod's interfaces, that of eth0 first. */
 export function ipsOfPod(world: World<Inputs>, key: string): readonly string[] {
   const pod = world.get('Pod', key);
+  if (pod && !hasFeature(world, 'mainInterface')) return additionalIpsOfPod(world, pod);
   const main = pod && ipOfPod(world, pod.meta);
   return pod && main !== undefined ? [main, ...additionalIpsOfPod(world, pod)] : [];
 }

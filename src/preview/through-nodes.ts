@@ -1,13 +1,13 @@
 /** What a private Vpc has opened through the nodes, for `plan` and `why`. */
 
-import { ipOfPod } from '../model/addressing/pod-ip.ts';
 import type { Inputs } from '../model/facts.ts';
+import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { egressOfInterface } from '../topology/egress/egress-paths.ts';
-import { placeOfPod } from '../topology/services/node-doors.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { clientNamespacesOf } from '../topology/services/shared-services.ts';
+import { ipsOfPod } from './private-cloud.ts';
 
 /** How clients outside of its Vpc reach a Service, as phrases that follow "is reached". */
 export function openingsOfService(world: World<Inputs>, key: string): readonly string[] {
@@ -21,10 +21,15 @@ export function openingsOfService(world: World<Inputs>, key: string): readonly s
 
 /** The entries of `allowedPrivateCidrs` that apply to a pod; `undefined` unless it leaves a private Vpc with a node's address. */
 export function privateRangesOfPod(world: World<Inputs>, key: string): readonly string[] | undefined {
-  const pod = world.get('Pod', key);
-  const ip = pod && ipOfPod(world, pod.meta);
-  const vpc = pod && world.get('Vpc', placeOfPod(world, pod)?.vpc ?? '');
-  if (ip === undefined || !vpc || world.derive(hasNodePorts, vpc.meta.name)) return undefined;
+  const all = ipsOfPod(world, key);
+  const ips = hasFeature(world, 'mainInterface') ? all.slice(0, 1) : all;
+  const lists = ips.map((ip) => privateRangesOfInterface(world, ip)).filter((ranges) => ranges !== undefined);
+  return lists.length === 0 ? undefined : [...new Set(lists.flat())];
+}
+
+function privateRangesOfInterface(world: World<Inputs>, ip: string): readonly string[] | undefined {
+  const vpc = world.get('Vpc', world.get('Subnet', world.get('IP', ip)!.spec.subnet)?.spec.vpc ?? '');
+  if (!vpc || world.derive(hasNodePorts, vpc.meta.name)) return undefined;
   const usesNode = world
     .derive(egressOfInterface, ip)
     .some(

@@ -16,6 +16,8 @@ export interface Check {
   readonly path?: string;
   /** For UDP: as large as one packet can be. */
   readonly full?: boolean;
+  /** The interface that the attempt uses, if the pod has several. */
+  readonly device?: string;
   /** For what must work: how long it is tried again; 10 when absent. */
   readonly seconds?: number;
 }
@@ -47,6 +49,8 @@ export interface Servers {
   readonly name: string;
   /** Addresses of the API server's Service. */
   readonly apiServer: readonly string[];
+  /** The interface through which pods and Service are reached, if eth0 belongs to another network plugin. */
+  readonly device?: string;
   /** `host:port` outside, if the user named one. */
   readonly outside?: { readonly host: string; readonly port: number };
 }
@@ -56,7 +60,7 @@ export const ports = { http: 8080, udp: 8081, service: 80 } as const;
 const familyName = (address: string): string => (familyOf(address) === 'ipv6' ? 'IPv6' : 'IPv4');
 
 /** All attempts of a run. */
-export function checksOf({ home, open, closed, service, name, apiServer, outside }: Servers): readonly Check[] {
+export function checksOf({ home, open, closed, service, name, apiServer, outside, device }: Servers): readonly Check[] {
   const checks: Omit<Check, 'id'>[] = [];
   const add = (from: Client, what: string, expected: boolean, how: Omit<Check, 'id' | 'from' | 'what' | 'expected'>) =>
     checks.push({ from, what, expected, ...how });
@@ -86,5 +90,9 @@ export function checksOf({ home, open, closed, service, name, apiServer, outside
       host,
       port: ports.http,
     });
-  return checks.map((check, index) => ({ id: String(index), ...check }));
+  const inVpc = [...open, closed].flatMap(({ addresses }) => addresses).concat(service, name);
+  return checks.map((check, index) => {
+    const used = device && (check.kind !== 'dns' && inVpc.includes(check.host) ? device : 'eth0');
+    return { id: String(index), ...check, ...(used && { device: used, what: `${used}: ${check.what}` }) };
+  });
 }

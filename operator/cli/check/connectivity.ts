@@ -1,15 +1,18 @@
-/** `subnetes check connectivity`: pods on several nodes try what must work and what must not. Everything it makes is in one namespace. */
+/** `subnetes check connectivity`: pods on several nodes try what must work and what must not. It creates one namespace, and beside another plugin a Vpc. */
 
 import { writeFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { systemNamespace } from '../../../src/api/index.ts';
+import { ownProxyName, proxyNameLabel } from '../../../src/api/group.ts';
+import { defaultName, kinds, type NetworkConfig, systemNamespace } from '../../../src/api/index.ts';
 import { nodes, secrets } from '../../../src/kube/built-in.ts';
+import { roleHas, roleIn } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import type { Manifest } from '../../install/manifest.ts';
-import { Api } from '../cluster/api.ts';
+import { Api, unlessForbidden } from '../cluster/api.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, isReady } from '../cluster/node-states.ts';
+import { addressesIn, interfacesOf } from '../cluster/pod-interfaces.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
 import {
   type ProgramImage,
@@ -26,6 +29,7 @@ import { type Format, marked, progress, result } from '../report.ts';
 import { type Check, type Client, checksOf, type Outcome, type Server } from './checks.ts';
 import { startTaps, tapsOn } from './encryption.ts';
 import { junit, type Result } from './junit.ts';
+import { createTestNetwork, removeTestNetwork, testInterface } from './test-network.ts';
 
 /** Flags of the command. */
 export interface CheckFlags extends ClusterFlags {
@@ -45,25 +49,49 @@ export async function checkConnectivity(flags: CheckFlags, signal: AbortSignal):
   const outside = flags.outside === undefined ? undefined : hostAndPort(flags.outside);
   const api = new Api(await connectionOf(flags));
   const namespace = `subnetes-check-${crypto.randomUUID().slice(0, 8)}`;
+  let hasOwnVpc = false;
   try {
     const [image, chosen] = await Promise.all([programImage(api, flags.image), nodesFor(api, flags.nodes)]);
     const script = await embedded('probe.js');
-    const pod = (name: string, node: string, role: string, args: readonly string[]): Manifest =>
-      podObject({ name, namespace, node, script, args, ...image, ...podSettings(role, flags.timeout) });
+    const config = ((await unlessForbidden(api.find(kinds.NetworkConfig, defaultName))) as NetworkConfig | undefined)
+      ?.spec;
+    hasOwnVpc = !roleHas(roleIn(config), 'mainInterface');
     progress('ok', `pods on ${chosen.length === 1 ? 'node' : 'nodes'} ${chosen.join(', ')}, in namespace ${namespace}`);
     const taps = await tapsOn(api, chosen);
-    for (const object of surroundings(namespace, taps.length > 0)) await api.apply(object);
+    for (const object of surroundings(namespace, taps.length > 0, hasOwnVpc)) await api.apply(object);
     await copyPullSecrets(api, image, namespace);
+    const addresses = await serviceAddresses(api, service, namespace);
+    const network = {
+      namespace,
+      nodes: chosen,
+      roles: ['open', 'closed', ...clients],
+      service: { name: service, addresses },
+    };
+    const attached = config && hasOwnVpc ? await createTestNetwork(api, { ...network, config }, signal) : undefined;
+    const pod = (name: string, node: string, role: string, args: readonly string[]): Manifest =>
+      podObject({
+        name,
+        namespace,
+        node,
+        script,
+        args,
+        ...image,
+        ...podSettings(role, flags.timeout),
+        ...attached?.get(role),
+      });
     const far = chosen.at(-1)!;
     const open = chosen.map((node, index) => pod(`open-${index}`, node, 'open', ['serve']));
     for (const object of [...open, pod('closed', far, 'closed', ['serve'])]) await api.apply(object);
     const selection = { namespace, labelSelector: temporaryLabel };
     const servers = await waitForPods(api, selection, open.length + 1, reached.ready, flags.timeout, signal);
+    const locate = async (server: PodState): Promise<Server> =>
+      hasOwnVpc ? serverInVpc(api, server) : serverOf(server);
     const checks = checksOf({
       home: chosen[0]!,
-      open: servers.filter(({ metadata }) => metadata.name.startsWith('open-')).map(serverOf),
-      closed: serverOf(servers.find(({ metadata }) => metadata.name === 'closed')!),
-      service: await serviceAddresses(api, service, namespace),
+      open: await Promise.all(servers.filter(({ metadata }) => metadata.name.startsWith('open-')).map(locate)),
+      closed: await locate(servers.find(({ metadata }) => metadata.name === 'closed')!),
+      service: addresses,
+      ...(hasOwnVpc && { device: testInterface }),
       name: service,
       apiServer: await serviceAddresses(api, 'kubernetes', 'default'),
       ...(outside ? { outside } : {}),
@@ -81,6 +109,7 @@ export async function checkConnectivity(flags: CheckFlags, signal: AbortSignal):
     result(flags.output, results, table(results));
     return results.every(({ expected, measured }) => expected === measured) ? 0 : 1;
   } finally {
+    if (hasOwnVpc) await removeTestNetwork(api, namespace);
     await remove(api, namespace);
     api.close();
   }
@@ -93,7 +122,7 @@ const podSettings = (role: string, lifetime: number): Pick<TemporaryPod, 'labels
 });
 
 /** The namespace, the Service and the policies. The policies come before the pods, so no packet precedes them. */
-function surroundings(namespace: string, hasTaps: boolean): readonly Manifest[] {
+function surroundings(namespace: string, hasTaps: boolean, hasOwnVpc: boolean): readonly Manifest[] {
   const admission = hasTaps ? { 'pod-security.kubernetes.io/enforce': 'privileged' } : {};
   const labels = { [temporaryLabel]: 'check' };
   const policy = (name: string, spec: object): Manifest => ({
@@ -110,8 +139,16 @@ function surroundings(namespace: string, hasTaps: boolean): readonly Manifest[] 
     {
       apiVersion: 'v1',
       kind: 'Service',
-      metadata: { name: service, namespace, labels },
-      spec: { selector: { role: 'open' }, ipFamilyPolicy: 'PreferDualStack', ports: [{ port: 80, targetPort: 8080 }] },
+      metadata: {
+        name: service,
+        namespace,
+        labels: { ...labels, ...(hasOwnVpc && { [proxyNameLabel]: ownProxyName }) },
+      },
+      spec: {
+        ...(!hasOwnVpc && { selector: { role: 'open' } }),
+        ipFamilyPolicy: 'PreferDualStack',
+        ports: [{ port: 80, targetPort: 8080 }],
+      },
     },
   ];
 }
@@ -142,6 +179,16 @@ const serverOf = ({ spec, status }: PodState): Server => ({
   node: spec.nodeName ?? '',
   addresses: (status?.podIPs ?? []).map(({ ip }) => ip),
 });
+
+/** @throws UsageError if the server has no address in the Vpc, so that no check is left out unnoticed */
+async function serverInVpc(api: Api, pod: PodState): Promise<Server> {
+  const { namespace = '', name } = pod.metadata;
+  const { node } = serverOf(pod);
+  const addresses = (await interfacesOf(api, { namespace, name })).flatMap(addressesIn);
+  if (addresses.length === 0)
+    throw new UsageError(`the test pod on node ${node} started without ${testInterface}: subnetes why vnode ${node}`);
+  return { node, addresses };
+}
 
 /** The ClusterIPs of a Service. */
 export async function serviceAddresses(api: Api, name: string, namespace: string): Promise<readonly string[]> {

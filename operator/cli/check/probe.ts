@@ -38,7 +38,7 @@ const attempts: Readonly<Record<Check['kind'], (check: Check) => Promise<string>
       request.on('timeout', () => request.destroy(new Error('no answer')));
       request.on('error', reject);
     }),
-  udp: ({ host, port, full }) =>
+  udp: ({ host, port, full, device = 'eth0' }) =>
     new Promise((resolve, reject) => {
       const socket = createSocket(isIPv6(host) ? 'udp6' : 'udp4');
       const end = (finish: () => void): void => {
@@ -48,7 +48,7 @@ const attempts: Readonly<Record<Check['kind'], (check: Check) => Promise<string>
       };
       const timer = setTimeout(() => end(() => reject(new Error('no answer'))), within);
       // The largest datagram that fits into one packet: the headers of IP and UDP take the rest.
-      const size = full ? Number(readFileSync('/sys/class/net/eth0/mtu', 'utf8')) - (isIPv6(host) ? 48 : 28) : 4;
+      const size = full ? Number(readFileSync(`/sys/class/net/${device}/mtu`, 'utf8')) - (isIPv6(host) ? 48 : 28) : 4;
       socket.on('error', (error) => end(() => reject(error)));
       socket.on('message', (answer) => end(() => resolve(`${answer.length} bytes`)));
       socket.send(Buffer.alloc(size, 'x'), port, host);

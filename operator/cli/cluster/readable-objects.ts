@@ -4,6 +4,7 @@ import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { previewedKinds, type SourceKind, sources } from '../../../src/model/sources.ts';
 import { progress } from '../report.ts';
 import { type Api, unlessForbidden } from './api.ts';
+import { assumedConfig } from './installed-role.ts';
 import { readKinds } from './reading.ts';
 
 /** What the caller may read. */
@@ -41,5 +42,6 @@ export async function readableObjects(
       (hidden.add(kind) && here && (await unlessForbidden(api.listAll<ManifestObject>(type, here))));
     return (items ?? []).map((item) => ({ ...item, kind }));
   });
-  return { objects: lists.flat(), hidden };
+  const assumed = hidden.has('NetworkConfig') && namespace !== undefined ? await assumedConfig(api, namespace) : [];
+  return { objects: [...lists.flat(), ...assumed], hidden };
 }

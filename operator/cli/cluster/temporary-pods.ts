@@ -23,6 +23,7 @@ export interface TemporaryPod {
   /** Secrets of the pod's namespace. */
   readonly imagePullSecrets?: ProgramImage['imagePullSecrets'];
   readonly labels: Readonly<Record<string, string>>;
+  readonly annotations?: Readonly<Record<string, string>>;
   /** An ECMAScript module. */
   readonly script: string;
   readonly args: readonly string[];
@@ -93,7 +94,12 @@ export function podObject(pod: TemporaryPod): Manifest {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: pod.name, namespace: pod.namespace, labels: pod.labels },
+    metadata: {
+      name: pod.name,
+      namespace: pod.namespace,
+      labels: pod.labels,
+      ...(pod.annotations && { annotations: pod.annotations }),
+    },
     spec: {
       nodeName: pod.node,
       ...(pod.hostNetwork ? { hostNetwork: true } : {}),

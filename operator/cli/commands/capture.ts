@@ -3,13 +3,19 @@ import { createWriteStream } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { anySignal } from '../../../src/any-signal.ts';
-import { type Condition, findCondition, kinds } from '../../../src/api/index.ts';
+import { type Condition, findCondition, kinds, type NetworkAttachment } from '../../../src/api/index.ts';
+import { withoutInterface } from '../../../src/explain/trace/interfaces.ts';
 import { KubeError, type KubeObject } from '../../../src/kube/index.ts';
+import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import { hasForeignLabels } from '../../../src/model/hybrid/foreign-nodes.ts';
+import { roleHas } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
+import { installedRole } from '../cluster/installed-role.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
+import { attachmentIn, interfacesOf, isReserved } from '../cluster/pod-interfaces.ts';
 import type { PodState } from '../cluster/pod-trouble.ts';
+import { attachTemporarily, type TemporaryInterface } from '../cluster/temporary-interface.ts';
 import { podObject, programImage, reached, temporaryLabel, waitForPods } from '../cluster/temporary-pods.ts';
 import { embedded } from '../embedded.ts';
 import { UsageError } from '../errors.ts';
@@ -51,7 +57,7 @@ export async function capture(
     throw new UsageError('packets are not for a terminal: name a file with -w, or add a reader: | tcpdump -nr -');
   const api = new Api(await connectionOf(flags));
   const name = `capture-${crypto.randomUUID().slice(0, 8)}`;
-  let made: { readonly namespace: string; readonly pod: string } | undefined;
+  let made: Made | undefined;
   try {
     const { pod } = await findEnd(api, target, namespaceOf(flags));
     if (!pod) throw new UsageError(`${target} is no pod: kubectl get pods -A`);
@@ -61,20 +67,23 @@ export async function capture(
     ]);
     await refuseForeignNode(api, object.spec.nodeName);
     const { namespace } = pod;
-    made = { namespace, pod: pod.name };
+    const sink = roleHas(await installedRole(api, namespace), 'mainInterface') ? undefined : await sinkFor(api, pod);
+    made = { namespace, pod: pod.name, hasAttachment: sink !== undefined };
     // A label of its own selects this pod alone: its others are those of all its siblings.
     const instance = object.metadata.labels?.[instanceLabel];
     if (!instance) await label(api, made, name);
     doing(`starting pod ${namespace}/${name}, which collects the packets`);
     const labels = { [temporaryLabel]: 'capture', 'subnetes.io/collects': name };
+    const attached = sink && (await attachTemporarily(api, { ...sink.attachment, name, namespace, labels }, signal));
     await api.apply(
       podObject({
+        ...attached,
         name,
         namespace,
         image,
         labels,
         script: await embedded('collector.js'),
-        args: [filter.join(' ')],
+        args: [filter.join(' '), sink?.attachment.interface ?? mainInterface],
         sniffs: true,
         node: object.spec.nodeName ?? '',
         lifetime: flags.timeout + startSeconds,
@@ -94,14 +103,15 @@ export async function capture(
     });
     await mirroring(api, { name, namespace }, signal);
     const file = flags.write ?? `${pod.name}.pcap`;
-    progress('ok', `recording ${namespace}/${pod.name} for ${flags.timeout} s; Ctrl+C ends it earlier`);
+    const which = sink ? ` (${sink.recorded.join(', ')})` : '';
+    progress('ok', `recording ${namespace}/${pod.name}${which} for ${flags.timeout} s; Ctrl+C ends it earlier`);
     const bytes = await record(
       api,
       { name, namespace },
       file,
       anySignal(signal, AbortSignal.timeout(flags.timeout * 1000)),
     );
-    const summary = { pod: `${namespace}/${pod.name}`, file, bytes };
+    const summary = { pod: `${namespace}/${pod.name}`, file, bytes, ...(sink && { interfaces: sink.recorded }) };
     if (file === '-') progress('ok', `${bytes} bytes`);
     else result(flags.output, summary, `${file}: ${bytes} bytes`);
     return 0;
@@ -109,6 +119,34 @@ export async function capture(
     if (made) await remove(api, name, made);
     api.close();
   }
+}
+
+/** What the command must remove at its end. */
+interface Made {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly hasAttachment: boolean;
+}
+
+/** Copies reach only an interface of ours, so beside another plugin the collecting pod needs one. */
+interface Sink {
+  readonly attachment: Pick<TemporaryInterface, 'interface' | 'subnet' | 'usesMultus'>;
+  /** The interfaces of the recorded pod. */
+  readonly recorded: readonly string[];
+}
+
+/** The collecting pod joins a Subnet of the recorded pod, in the same way as that pod did. @throws UsageError */
+async function sinkFor(api: Api, pod: Ref): Promise<Sink> {
+  const ips = (await interfacesOf(api, pod)).filter((ip) => !isReserved(ip));
+  const [first] = ips;
+  if (!first) throw new UsageError(withoutInterface(`${pod.namespace}/${pod.name}`));
+  const attachments = await api.listAll<NetworkAttachment>(kinds.NetworkAttachment, { namespace: pod.namespace });
+  const used = attachments.find(({ metadata }) => metadata.name === attachmentIn(first)?.name);
+  return {
+    // Other NetworkAttachments may select the collecting pod too. Copies go to the interface whose name sorts first.
+    attachment: { interface: 'a-capture', subnet: first.spec.subnet, usesMultus: used?.spec.provision === 'OnRequest' },
+    recorded: ips.map(({ spec }) => spec.interface),
+  };
 }
 
 type Ref = { readonly name: string; readonly namespace: string };
@@ -156,20 +194,17 @@ async function record(api: Api, { namespace, name }: Ref, file: string, signal: 
   return bytes;
 }
 
-async function remove(
-  api: Api,
-  name: string,
-  made: { readonly namespace: string; readonly pod: string },
-): Promise<void> {
+async function remove(api: Api, name: string, made: Made): Promise<void> {
   const { namespace } = made;
   const gone = await Promise.allSettled([
     api.client.delete(kinds.MirrorSession, { name, namespace }),
     api.client.delete(sources.Pod.type, { name, namespace }),
+    made.hasAttachment && api.client.delete(kinds.NetworkAttachment, { name, namespace }),
     label(api, made, null),
   ]);
   const left = gone.filter(
     (each) => each.status === 'rejected' && !(each.reason instanceof KubeError && each.reason.notFound),
   );
   if (left.length > 0)
-    progress('warning', `not everything was removed: kubectl -n ${namespace} get pods,mirrorsessions`);
+    progress('warning', `not everything was removed: kubectl -n ${namespace} get pods,mirrorsessions,vatt`);
 }

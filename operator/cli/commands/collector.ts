@@ -2,11 +2,11 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-const [, filter = ''] = process.argv;
+const [, filter = '', device = 'eth0'] = process.argv;
 // What this pod itself sends is left out.
-const others = `not ether host ${readFileSync('/sys/class/net/eth0/address', 'utf8').trim()}`;
+const others = `not ether host ${readFileSync(`/sys/class/net/${device}/address`, 'utf8').trim()}`;
 const expression = filter === '' ? others : `${others} and (${filter})`;
-const dump = spawn('tcpdump', ['-i', 'eth0', '-Z', 'root', '-U', '-w', '-', expression], {
+const dump = spawn('tcpdump', ['-i', device, '-Z', 'root', '-U', '-w', '-', expression], {
   stdio: ['ignore', 'pipe', 'pipe'],
 });
 dump.stdout.on('data', (part: Buffer) => console.log(part.toString('base64')));

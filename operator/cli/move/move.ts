@@ -2,8 +2,10 @@
 
 import { defaultName, kinds, type NetworkConfig } from '../../../src/api/index.ts';
 import { nodes } from '../../../src/kube/built-in.ts';
+import { roleIn } from '../../../src/model/role.ts';
 import { Api } from '../cluster/api.ts';
 import type { DaemonSetObject, NodeObject } from '../cluster/cluster-facts.ts';
+import { requireFeature } from '../cluster/installed-role.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, nodeNames } from '../cluster/node-states.ts';
 import { Retries } from '../cluster/retries.ts';
@@ -28,8 +30,9 @@ export async function move(name: string | undefined, flags: MoveFlags, signal: A
   const api = new Api(await connectionOf(flags));
   try {
     const to = flags.back === true ? 'Flannel' : 'Subnetes';
-    const { hybridOverlay } =
+    const { hybridOverlay, role } =
       ((await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined)?.spec ?? {};
+    requireFeature(roleIn({ role }), 'move', 'move');
     if (hybridOverlay?.agent !== 'Flannel')
       throw new UsageError(
         'Subnetes is not installed beside Flannel in this cluster: run "subnetes install --from-flannel"',

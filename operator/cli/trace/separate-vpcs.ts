@@ -2,11 +2,7 @@
 import { type IP, kinds, type Subnet, type VpcPeering } from '../../../src/api/index.ts';
 import { KubeError } from '../../../src/kube/index.ts';
 import type { Api } from '../cluster/api.ts';
-
-interface PodName {
-  readonly namespace: string;
-  readonly name: string;
-}
+import { interfacesOf, type PodName } from '../cluster/pod-interfaces.ts';
 
 /** The Vpcs of two pods, if they are separate; `undefined` also for those who may not read the Subnets. */
 export async function separateVpcs(
@@ -15,26 +11,30 @@ export async function separateVpcs(
   other: PodName,
 ): Promise<readonly [string, string] | undefined> {
   try {
-    const [from, to] = await Promise.all([one, other].map((pod) => vpcOf(api, pod)));
-    if (from === undefined || to === undefined || from === to) return undefined;
+    const [senders, receivers] = await Promise.all([vpcsOf(api, one), vpcsOf(api, other)]);
+    const pairs = senders.flatMap((from) => receivers.map((to) => [from, to] as const));
+    if (pairs.length === 0 || pairs.some(([from, to]) => from === to)) return undefined;
     const peerings = await api.listAll<VpcPeering>(kinds.VpcPeering);
     const joined = peerings.some(
-      ({ spec }) => spec.cluster === undefined && [from, to].every((vpc) => vpc === spec.vpc || vpc === spec.peer),
+      ({ spec }) =>
+        spec.cluster === undefined && pairs.some((pair) => pair.every((vpc) => vpc === spec.vpc || vpc === spec.peer)),
     );
-    return joined ? undefined : [from, to];
+    return joined ? undefined : pairs[0];
   } catch (error) {
     if (error instanceof KubeError && error.status === 403) return undefined;
     throw error;
   }
 }
 
-async function vpcOf(api: Api, { namespace, name }: PodName): Promise<string | undefined> {
+/** The Vpc of eth0, or those of all our interfaces if eth0 belongs to another plugin. */
+async function vpcsOf(api: Api, { namespace, name }: PodName): Promise<readonly string[]> {
   const isMain = ({ spec }: IP): boolean => !spec.floating && (spec.interface ?? 'eth0') === 'eth0';
   const named = await api.listAll<IP>(kinds.IP, { namespace, fieldSelector: `spec.target.name=${name}` });
   const own =
     named.find((ip) => ip.spec.target?.kind === 'Pod' && isMain(ip)) ??
     // The IP of a virtual machine names its pod only in the status.
     (await api.listAll<IP>(kinds.IP, { namespace })).find((ip) => ip.status?.pod === name && isMain(ip));
-  const subnet = own && ((await api.find(kinds.Subnet, own.spec.subnet)) as unknown as Subnet | undefined);
-  return subnet?.spec.vpc;
+  const ips = own ? [own] : await interfacesOf(api, { namespace, name });
+  const subnets = await Promise.all(ips.map(({ spec }) => api.find(kinds.Subnet, spec.subnet)));
+  return subnets.flatMap((subnet) => (subnet as unknown as Subnet | undefined)?.spec.vpc ?? []);
 }

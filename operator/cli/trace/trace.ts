@@ -2,16 +2,19 @@
 import { type InspectionPacket, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
 import { idleSenderAnswer } from '../../../src/explain/trace/idle-sender.ts';
 import type { PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
+import { roleHas } from '../../../src/model/role.ts';
 import { familyOf } from '../../../src/net/address.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
 import { inspect } from '../cluster/inspection.ts';
+import { installedRole } from '../cluster/installed-role.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, result } from '../report.ts';
 import { separateVpcs } from './separate-vpcs.ts';
 import { findEnd, hostAndPortOf, mistakeBehind, type NamedEnd } from './trace-ends.ts';
+import { receiverInVpc } from './vpc-ends.ts';
 
 /** Flags of the command. */
 export interface TraceFlags extends ClusterFlags {
@@ -29,8 +32,10 @@ export async function trace(from: string, to: string, port: string | undefined, 
     const target = hostAndPortOf(to);
     const sender = await findEnd(api, from, namespace);
     const beside = (sender.pod ?? sender.service)?.namespace;
-    const receiver = await findEnd(api, target.host, namespace, { beside, isHost: target.isHost });
-    if (receiver.template) throw new UsageError(`${receiver.title} has no pod that could receive: start one first`);
+    const named = await findEnd(api, target.host, namespace, { beside, isHost: target.isHost });
+    if (named.template) throw new UsageError(`${named.title} has no pod that could receive: start one first`);
+    const role = await installedRole(api, beside ?? named.pod?.namespace ?? namespace);
+    const receiver = roleHas(role, 'mainInterface') ? named : await receiverInVpc(api, sender, named);
     const { asked, packet } = question(
       sender,
       receiver,

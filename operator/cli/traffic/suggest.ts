@@ -7,6 +7,7 @@ import { planSuggestion, type SuggestionPlan } from '../../../src/flows/traffic/
 import { checkOutput, manifestOf } from '../../../src/migrate/index.ts';
 import { observe } from '../../../src/preview/simulation.ts';
 import { Api } from '../cluster/api.ts';
+import { installedRole, requireFeature } from '../cluster/installed-role.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { UsageError } from '../errors.ts';
 import { tellReach, tellSome } from '../reach.ts';
@@ -31,6 +32,7 @@ export async function suggestPolicies(flags: SuggestFlags, signal: AbortSignal):
   let observation: Observation;
   let input: SuggestInput;
   try {
+    if (api) requireFeature(await installedRole(api, namespace), 'policySuggestions', 'suggest');
     observation = recorded ?? (await watchFor(api!, { namespace }, flags.watch, signal));
     input = api ? await suggestInput(api, namespace) : { objects: [], others: [] };
   } finally {

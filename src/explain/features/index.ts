@@ -3,6 +3,7 @@
 import type { Intersection } from '../../model/intersection.ts';
 import type { FeatureView } from '../feature-view.ts';
 import { addressingView } from './addressing.ts';
+import { besideView } from './beside.ts';
 import { bgpView } from './bgp.ts';
 import { clustersView } from './clusters.ts';
 import { clustersetView } from './clusterset.ts';
@@ -25,6 +26,7 @@ const views = [
   encryptionView,
   hybridView,
   podsView,
+  besideView,
   machinesView,
   tenancyView,
   servicesView,

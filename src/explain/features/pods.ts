@@ -1,12 +1,16 @@
 /** What people see of pods: why one has no network, and how the network of a running one is made up. */
 
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
-import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { attachmentsOfNamespace, ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { isRunning } from '../../model/kubernetes/kubernetes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { familyName } from '../../net/address.ts';
 import { hybridWays } from '../../preview/hybrid.ts';
 import { type PodNetwork, podNetwork } from '../../preview/pod-network.ts';
 import { reachedText } from '../../preview/reached-ranges.ts';
+import type { World } from '../../store/store.ts';
 import { claimOfPods } from '../../topology/addressing/claimed-namespaces.ts';
 import { candidates, whyUnserved } from '../../topology/addressing/subnet-selection.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
@@ -32,6 +36,7 @@ export const podsView: FeatureView<object, { readonly network?: PodNetwork; read
       const pod = world.get('Pod', key);
       if (!pod || pod.hostNetwork) return [];
       if (world.derive(isForeign, pod.node)) return [`Node/${pod.node}`];
+      if (!hasFeature(world, 'mainInterface')) return dependenciesBeside(world, pod);
       return [
         ...idsOf('IP', world.list(ipsByTarget, targetKey('Pod', pod.meta.namespace, pod.meta.name))),
         ...idsOf('IP', additionalIpsOfPod(world, pod)),
@@ -44,6 +49,13 @@ export const podsView: FeatureView<object, { readonly network?: PodNetwork; read
     },
   },
 };
+
+/** Beside another plugin, a pod without an interface of ours needs the agent only to start, and only in a namespace with attachments. */
+function dependenciesBeside(world: World<Inputs>, pod: Inputs['Pod']): readonly string[] {
+  const ips = additionalIpsOfPod(world, pod);
+  const needsAgent = ips.length > 0 || (!isRunning(pod) && world.count(attachmentsOfNamespace, pod.meta.namespace) > 0);
+  return [...idsOf('IP', ips), ...idsOf('NodeNetwork', needsAgent && world.get('Node', pod.node) ? [pod.node] : [])];
+}
 
 /** A pod's network without the interfaces that are only reserved for it. */
 function presentNetwork(cluster: KnownCluster, key: string): PodNetwork | undefined {
@@ -64,7 +76,8 @@ function podFault(cluster: KnownCluster, key: string): Fault | undefined {
   if (!pod || pod.hostNetwork || pod.terminal) return undefined;
   const { namespace, name } = pod.meta;
   const ips = world.list(ipsByTarget, targetKey('Pod', namespace, name));
-  if (ips.length > 0 || world.derive(isForeign, pod.node)) {
+  const hasOtherPlugin = pod.node !== '' && !hasFeature(world, 'mainInterface');
+  if (ips.length > 0 || hasOtherPlugin || world.derive(isForeign, pod.node)) {
     const ready = conditionOf(cluster, `Pod/${key}`, 'Ready');
     if (!ready || ready.status === 'True') return undefined;
     // The port is up, so the IP is Ready all the same.
@@ -104,7 +117,8 @@ function subnetInOtherVpc({ world, hidden }: KnownCluster, key: string, { vpc }:
   return next !== undefined && world.get('Subnet', next)?.spec.vpc !== vpc ? next : undefined;
 }
 
-function networkLines(network: PodNetwork | undefined, nextSubnet: string | undefined): readonly string[] {
+/** The lines of `subnetes why` for the network of a pod or of one interface. */
+export function networkLines(network: PodNetwork | undefined, nextSubnet: string | undefined): readonly string[] {
   if (!network) return [];
   const { vpc, subnet, pool, addresses, interfaces, floating, reaches, egress, limits, mirrors, withoutNames } =
     network;

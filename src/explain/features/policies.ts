@@ -1,6 +1,8 @@
 /** What people see of policies. Those that select a pod are part of its network, in pods.ts. */
 
 import type { NetworkConfig, Vpc } from '../../api/index.ts';
+import { hasFeature, roleHas, roleIn } from '../../model/role.ts';
+import { clusterPolicyNotices } from '../../topology/policies/notices.ts';
 import { conditionOf, notReported } from '../causes.ts';
 import type { FeatureView } from '../feature-view.ts';
 import { marked } from '../lines.ts';
@@ -14,6 +16,8 @@ export const policiesView: FeatureView<{ readonly policyEnforcement?: string | u
   },
   faults: {
     ClusterNetworkPolicy(cluster, name) {
+      // The status then belongs to the other network plugin.
+      if (!hasFeature(cluster.world, 'foreignWrites')) return clusterPolicyNotices(cluster.world, name)[0];
       const accepted = conditionOf(cluster, `ClusterNetworkPolicy/${name}`, 'Accepted');
       // The condition is also True while only some rules have no effect.
       if (accepted?.status === 'True' && !['NamesUnknown', 'ServiceAddress'].includes(accepted.reason))
@@ -26,7 +30,7 @@ export const policiesView: FeatureView<{ readonly policyEnforcement?: string | u
 /** The warning; `undefined` if every attached Vpc has the strict verdict. */
 function enforcementWarning(config: NetworkConfig | undefined, vpcs: readonly Vpc[]): string | undefined {
   const open = vpcs.filter(({ status }) => status?.joinCidrs && !status.forwardedCidrs);
-  if (!config || open.length === 0) return undefined;
+  if (!config || open.length === 0 || !roleHas(roleIn(config.spec), 'serviceProxy')) return undefined;
   const danger = "policies do not stop clients at the node ports, host ports and load balancers of a pod's own node";
   if ((config.spec.policyEnforcement ?? config.status?.policyEnforcement) !== 'Strict')
     return `${danger}: set spec.policyEnforcement: Strict in NetworkConfig default, after "subnetes plan" has shown what that closes`;

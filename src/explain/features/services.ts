@@ -4,6 +4,7 @@ import { importOfService } from '../../model/clusters/service-exports.ts';
 import { podsOfNamespace } from '../../model/indexes.ts';
 import { closedDoors, closedDoorText } from '../../preview/doors.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
+import { serviceRefusal } from '../../topology/services/role-refusal.ts';
 import { endpointsOfService, routesTo } from '../../topology/services/services.ts';
 import { splitId } from '../causes.ts';
 import type { Cluster, Fault, FeatureView, KnownCluster } from '../feature-view.ts';
@@ -33,6 +34,8 @@ function doorNote(cluster: Cluster, key: string): { readonly note?: string } {
 function serviceFault({ world, objects }: KnownCluster, key: string): Fault | undefined {
   const service = world.get('Service', key);
   if (!service || service.type === 'ExternalName') return undefined;
+  const refusal = serviceRefusal(world, service);
+  if (refusal) return refusal.finding;
   const { namespace, name } = service.meta;
   const selector = objects.get(`Service/${key}`)?.spec?.selector as Readonly<Record<string, string>> | undefined;
   const pods = world.list(podsOfNamespace, namespace).flatMap((pod) => world.get('Pod', pod) ?? []);

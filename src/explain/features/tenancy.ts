@@ -4,6 +4,7 @@ import type { VpcClaimStatus } from '../../api/generated/types.ts';
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import { claimedAddresses, floatingByTarget, ipsOfSubnet, targetKey, targetOf } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
+import { hasFeature } from '../../model/role.ts';
 import { firstNames } from '../../model/verdict.ts';
 import { grantsOfNamespace, partName } from '../../model/vpc-claims.ts';
 import { policiesOf } from '../../preview/pod-network.ts';
@@ -154,13 +155,18 @@ function ofOwnObjects(world: KnownCluster['world'], key: string): readonly Detai
       .filter((ip) => ip.meta.namespace === meta.namespace && selects(ip.spec.virtual?.podSelector, labels))
       .map((ip) => targetKey('IP', meta.namespace, ip.meta.name)),
   );
-  const policies = policiesOf(world, key);
   const none = 'no policy of its namespace selects it';
   return [
     ['floating', floatingOf(ips.map(targetOf))],
     ['floating', shared && `${shared}, while it holds the virtual IP`],
-    ['incoming', policies.ingress.join(', ') || none],
-    ['outgoing', policies.egress.join(', ') || none],
+    ...(hasFeature(world, 'mainInterface') ? [undefined] : ips).flatMap((ip): readonly Detail[] => {
+      const { ingress, egress } = policiesOf(world, key, ip);
+      const where = ip ? ` (on ${ip.spec.interface})` : '';
+      return [
+        ['incoming', `${ingress.join(', ') || none}${where}`],
+        ['outgoing', `${egress.join(', ') || none}${where}`],
+      ];
+    }),
     ['not shown', "the network admin's policies and ways out"],
   ];
 }

@@ -1,6 +1,7 @@
 /** What `subnetes why` says about the pods and Services of a private Vpc that use the nodes. */
 
 import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
 import { firstNames } from '../../model/verdict.ts';
 import { openingsOfService, privateRangesOfPod } from '../../preview/through-nodes.ts';
 import type { World } from '../../store/store.ts';
@@ -38,6 +39,7 @@ function serviceNote(world: World<Inputs>, key: string): string | undefined {
   if (
     !service ||
     !isKnown ||
+    !hasFeature(world, 'serviceProxy') ||
     service.type === 'ClusterIP' ||
     world.derive(isReachedByNodes, key) ||
     isOnGateway(world, service)

@@ -5,9 +5,11 @@ import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsByTarget, targetKey } from '../../model/indexes.ts';
 import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
+import { hasFeature } from '../../model/role.ts';
 import { formatAddress } from '../../net/address.ts';
 import { addressesOf, missingFamilies, predatesSecondFamily } from '../../topology/addressing/ip.ts';
 import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { type EgressPath, egressOfInterface } from '../../topology/egress/egress-paths.ts';
 import type { Cluster } from '../feature-view.ts';
 import { problemIn } from './problems.ts';
@@ -16,13 +18,9 @@ import type { PodEntry, WorkloadEntry } from './topology-data.ts';
 /** Pods by what created them: a Deployment for its ReplicaSets; pods without an owner by their name without the number. */
 export function workloads({ world, objects }: Cluster): readonly WorkloadEntry[] {
   const found = new Map<string, WorkloadEntry & { pods: PodEntry[]; egress?: Record<string, readonly EgressPath[]> }>();
-  for (const key of world.all('Pod')) {
-    const pod = world.get('Pod', key);
-    if (!pod || pod.hostNetwork || pod.terminal) continue;
+  for (const { pod, ipKey } of shownInterfaces(world)) {
     const { namespace, name } = pod.meta;
-    const ipKey = ipOfPod(world, pod.meta) ?? world.list(ipsByTarget, targetKey('Pod', namespace, name))[0];
-    const ip = ipKey === undefined ? undefined : world.get('IP', ipKey);
-    if (ipKey === undefined || !ip) continue;
+    const ip = world.get('IP', ipKey)!;
     const { kind, name: owner } = workloadOrSeries(pod);
     const { subnet } = ip.spec;
     const id = `${subnet} ${namespace} ${kind} ${owner}`;
@@ -34,6 +32,19 @@ export function workloads({ world, objects }: Cluster): readonly WorkloadEntry[]
     found.set(id, entry);
   }
   return [...found.values()];
+}
+
+/** A pod appears in the Subnet of its eth0. Beside another network plugin, it appears in the Subnet of each of our interfaces. */
+function* shownInterfaces(world: Cluster['world']): Iterable<{ readonly pod: Inputs['Pod']; readonly ipKey: string }> {
+  const ownsMain = hasFeature(world, 'mainInterface');
+  for (const key of world.all('Pod')) {
+    const pod = world.get('Pod', key);
+    if (!pod || pod.hostNetwork || pod.terminal) continue;
+    const { namespace, name } = pod.meta;
+    const main = ipOfPod(world, pod.meta) ?? world.list(ipsByTarget, targetKey('Pod', namespace, name))[0];
+    for (const ipKey of ownsMain ? [main] : additionalIpsOfPod(world, pod))
+      if (ipKey !== undefined) yield { pod, ipKey };
+  }
 }
 
 function podEntry(

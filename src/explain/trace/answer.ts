@@ -81,7 +81,7 @@ function endingOf(story: Story): Ending {
   if (unplugged && silent && !silent.wasUp && isUnrequested(world, silent))
     return {
       verdict: 'Dropped',
-      text: `Dropped: the address is reserved for an interface that ${names.end(unplugged)} has not requested from Multus.`,
+      text: `Dropped: the address is reserved for an interface that ${names.end(unplugged)} ${absenceOf(world, silent)}.`,
       by: [],
     };
   if (unplugged)
@@ -139,6 +139,12 @@ function endingOf(story: Story): Ending {
   if (peer) return left(story, `node ${node} and the hybrid overlay (${describePeer(peer.name)})`);
   return node === undefined ? leftOutside(story, type) : left(story, `node ${node}`);
 }
+
+/** Why a pod lacks the interface of a reserved address, as the end of a sentence. */
+const absenceOf = (world: World<Inputs>, { meta, attachment }: Inputs['IP']): string =>
+  world.get('NetworkAttachment', `${meta.namespace}/${attachment?.name}`)?.spec.provision === 'WithPod'
+    ? 'did not get at its start. Recreate the pod'
+    : 'has not requested from Multus';
 
 /** Whether a router has replaced a floating address on the way. */
 const isTranslated = ({ steps }: OvnTrace): boolean =>

@@ -6,6 +6,7 @@
 import { type InspectionPacket, systemNamespace } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { hasFeature } from '../../model/role.ts';
 import { familyOf } from '../../net/address.ts';
 import { isInRanges, parseCidr } from '../../net/cidr.ts';
 import { canonicalAddress } from '../../net/loose.ts';
@@ -88,6 +89,7 @@ export function doorQuestion(
   const serving = route && client.kind === 'Outside' ? world.derive(gatewayServing, owner.key) : undefined;
   if (address !== undefined && serving?.state === 'served' && serving.addresses.includes(address))
     return gatewayPacket(serving, { from: client, to: { ...owner, address }, protocol, port });
+  if (!hasFeature(world, 'serviceProxy')) return undefined;
   const asked = entered ?? client.key;
   const others =
     route && client.kind === 'Outside' ? [...route.local.map(({ node }) => node), ...world.all('Node')] : [];

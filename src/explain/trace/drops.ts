@@ -8,7 +8,7 @@ import { portText } from '../../preview/words.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
 import { policyRouteAt, routerPriority } from '../../topology/egress/priorities.ts';
 import { remotePeeringsOf } from '../../topology/peerings/peerings.ts';
-import { isolatedBy } from '../../topology/policies/pod-set-members.ts';
+import { ipIsolatedBy } from '../../topology/policies/pod-set-members.ts';
 import { openPortsOf } from '../../topology/policies/subnet-isolation.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { addressesOfService, serviceRoutes } from '../../topology/services/services.ts';
@@ -72,7 +72,8 @@ function byPrivateSubnet({ world, names, packet }: Story, subnet: string): Endin
 function byIsolation({ world, names, packet }: Story, { side, inport, outport }: Step['pipeline']): Ending {
   const direction = side === 'egress' ? 'ingress' : 'egress';
   const subject = podOfPort(world, direction === 'ingress' ? outport : inport);
-  const policies = subject?.key === undefined ? [] : isolatedBy(world, subject.key, direction);
+  const ip = world.get('IP', subject?.ip ?? '');
+  const policies = ip ? ipIsolatedBy(world, ip, direction) : [];
   const shown = [...new Set(policies.map(([kind, key]) => names.of(kind, key)))];
   const other = direction === 'ingress' ? packet.from : packet.to;
   const rule = policies.length === 1 ? `no ${direction} rule allows` : `none of their ${direction} rules allows`;

@@ -6,6 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { ipsOfShare } from '../../model/indexes.ts';
 import type { World } from '../../store/store.ts';
 import type { End } from './ends.ts';
+import { shownInterface } from './interfaces.ts';
 
 /** Kinds of policies, whose hidden names get a phrase of their own. */
 const isPolicy = (kind: string): boolean => kind.endsWith('Policy');
@@ -40,10 +41,12 @@ export class Names {
   }
 
   /** One end of a packet. */
-  end({ kind, key, address, title }: End): string {
+  end({ kind, key, address, title, ip }: End): string {
     if (title !== undefined) return title;
     if (key === undefined || !(kind === 'Node' || this.knows(kind, key))) return address;
-    return kind === 'Pod' ? key : `${kind === 'Node' ? 'node' : kind} ${key}`;
+    if (kind !== 'Pod') return `${kind === 'Node' ? 'node' : kind} ${key}`;
+    const name = shownInterface(this.#world, ip);
+    return name === undefined ? key : `${key} (${name})`;
   }
 
   /** An object that decided, for `status.decidedBy`. */

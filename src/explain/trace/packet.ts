@@ -16,6 +16,7 @@ import {
   physicalPodsPortName,
   serviceLinkPortName,
 } from '../../model/port-names.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { contains, isInRanges, parseCidr } from '../../net/cidr.ts';
@@ -40,6 +41,7 @@ import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { behindNodePort, type End, endAt, forwarderOf, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
 import { floatingEntry } from './floating.ts';
+import { sendingInterface } from './interfaces.ts';
 
 /** A packet that can be traced. */
 export interface Packet {
@@ -196,7 +198,10 @@ function podNamed(world: World<Inputs>, namespace: string, name: string, to: str
       : { vpc, end: { address: own, kind: 'Node', key: pod.node } };
   }
   if (world.derive(isForeign, pod.node)) return foreignSender(world, key, pod, to);
-  const ip = interfaceTowards(world, pod, to) ?? ipMigratingTo(world, pod.meta);
+  const ip = hasFeature(world, 'mainInterface')
+    ? (interfaceTowards(world, pod, to) ?? ipMigratingTo(world, pod.meta))
+    : sendingInterface(world, pod, to);
+  if (typeof ip === 'object') return ip;
   const vpc = ip === undefined ? undefined : world.get('Subnet', world.get('IP', ip)?.spec.subnet ?? '')?.spec.vpc;
   if (ip === undefined || vpc === undefined)
     return notFound(`Pod ${key} has no network yet: subnetes why pod ${name} -n ${namespace}`);
@@ -251,6 +256,10 @@ function senderAt(
     .filter((vpc) => forwarderOf(world, vpc, address)?.key?.startsWith(anywhere ? '' : `${namespace}/`));
   if (others.length > 0) return notFound(`Pods of several Vpcs forward for ${address}. Trace to a pod of one of them.`);
   if (behind !== undefined) return { vpc: behind, end: { address, kind: 'Outside' } };
+  if (!hasFeature(world, 'mainInterface'))
+    return notFound(
+      `No pod of namespace ${namespace} has the address ${to} in a Vpc. Subnetes can't trace packets to eth0, NodePorts or host ports, because another network plugin serves them.`,
+    );
   return notFound(
     `No pod of namespace ${namespace} has the address ${to}, and no Service or host port of it has that address and port. Ask in the namespace of the pod that sends or receives.`,
   );

@@ -48,6 +48,7 @@ const anyEnd = shaped({
   labels: optional((value) => isObject(value) && Object.values(value).every(text)),
   node: optional(text),
   vpc: optional(text),
+  interface: optional(text),
   domainName: optional(text),
 });
 const end: Check = (value) =>

@@ -157,7 +157,7 @@ export class Obstacles {
     const { kind, address, namespace = '', name, labels = {}, domainName, hidden } = end;
     const pod = key === undefined ? undefined : world.get('Pod', key);
     if (key === undefined || !pod) {
-      if (kind === 'Pod') return { address, pod: { namespace, labels } };
+      if (kind === 'Pod') return { address, pod: { namespace, labels, interface: end.interface } };
       const node = kind === 'Node' ? name : undefined;
       return { address, node, domainName, isHidden: hidden === true || kind === 'Service' };
     }
@@ -171,7 +171,10 @@ export class Obstacles {
         ? [{ ip, facts, subnet: network.name, vpc: network.vpc, address: own }]
         : [];
     });
-    const place = places.find((each) => formatAddress(each.address) === address) ?? places[0];
+    const place =
+      places.find((each) => formatAddress(each.address) === address) ??
+      places.find(({ facts }) => facts.spec.interface === end.interface) ??
+      places[0];
     const { spec, labels: ipLabels } = place?.facts ?? {};
     return {
       address,

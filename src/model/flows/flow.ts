@@ -18,6 +18,8 @@ export interface FlowEnd {
   readonly node?: string;
   /** The Vpc of the pod, if the reader may know it. */
   readonly vpc?: string;
+  /** The pod's interface, if Subnetes runs beside another network plugin. */
+  readonly interface?: string;
   /** The name that pods resolved to the address, if a policy has that name. */
   readonly domainName?: string;
   /** The address is that of a pod or a Service which the reader may not know. */

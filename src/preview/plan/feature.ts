@@ -19,6 +19,9 @@ export const lose = (effect: string): Effect => ({ effect, loss: true });
 /** Any other effect. */
 export const gain = (effect: string): Effect => ({ effect, loss: false });
 
+/** The same effect, on one of a pod's interfaces. */
+export const onInterface = (name: string, each: Effect): Effect => ({ ...each, effect: `${each.effect} (on ${name})` });
+
 /** The entries of `left` that `right` lacks. */
 export const without = (left: readonly string[], right: readonly string[]): readonly string[] =>
   left.filter((each) => !right.includes(each));

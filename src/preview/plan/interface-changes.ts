@@ -2,10 +2,11 @@
 
 import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { World } from '../../store/store.ts';
 import { subnetRefusal } from '../../topology/addressing/ip-references.ts';
 import { attachmentsFor, isOnRequest, mainAttachmentFor } from '../../topology/attachments/attachments.ts';
-import { type Effect, without } from './feature.ts';
+import { type Effect, gain, lose, without } from './feature.ts';
 
 /** An interface that a NetworkAttachment gives a pod. */
 interface Given {
@@ -26,6 +27,15 @@ export function interfaceChanges(before: World<Inputs>, after: World<Inputs>, ke
   const is = interfacesOf(after, key);
   const names = [...new Set([...was.keys(), ...is.keys()])];
   return [...mainChanges(before, after, key), ...names.flatMap((name) => changesOf(name, was.get(name), is.get(name)))];
+}
+
+/** The additional interfaces that a new pod gets, or that keep it from starting. */
+export function firstInterfaces(world: World<Inputs>, key: string): readonly Effect[] {
+  return [...interfacesOf(world, key)].map(([name, { subnet, onRequest, refusal }]) =>
+    refusal === undefined
+      ? gain(`get interface ${name} in Subnet ${subnet}${onRequest ? ' when they ask for it' : ''}`)
+      : lose(`${onRequest ? "can't get" : "can't start, because of"} interface ${name}: ${refusal}`),
+  );
 }
 
 /** Of eth0 only the device can change. */
@@ -52,8 +62,8 @@ function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Gi
       const ways = (unmanaged ? [] : routes).map(
         ({ destination, nextHop }) => `${destination}${nextHop ? ` by ${nextHop}` : ''}`,
       );
-      const refusal =
-        subnetRefusal(world, subnet, attachment.meta.namespace)?.message ?? unrequested(pod!, device?.resource);
+      const ofSubnet = mayBeHidden(world, subnet) ? undefined : subnetRefusal(world, subnet, attachment.meta.namespace);
+      const refusal = ofSubnet?.message ?? unrequested(pod!, device?.resource);
       return [
         name,
         {
@@ -68,6 +78,10 @@ function interfacesOf(world: World<Inputs>, key: string): ReadonlyMap<string, Gi
     }),
   );
 }
+
+/** A team sees neither Nodes nor Subnets. Beside another plugin, all its selected pods would otherwise seem unable to start. */
+const mayBeHidden = (world: World<Inputs>, subnet: string): boolean =>
+  !hasFeature(world, 'mainInterface') && !world.get('Subnet', subnet) && world.all('Node').length === 0;
 
 /** Why an interface can't be a device of a plugin. */
 const unrequested = ({ devices = [] }: Inputs['Pod'], resource: string | undefined): string | undefined =>

@@ -3,14 +3,16 @@
 import type { ManifestObject } from '../../manifests/documents.ts';
 import { paced, type Tick } from '../../manifests/tick.ts';
 import { isForeign } from '../../model/hybrid/own-nodes.ts';
+import { hasFeature } from '../../model/role.ts';
 import type { Uuid } from '../../ovsdb/index.ts';
 import { equal } from '../../store/equal.ts';
 import { awaitedNetwork, candidates } from '../../topology/addressing/subnet-selection.ts';
-import { podNetwork } from '../pod-network.ts';
+import { interfaceNetworks, podNetwork } from '../pod-network.ts';
 import type { SimulatedRow, Simulation } from '../simulation.ts';
 import { type Action, type Comparison, compare, type PlanOptions, ready } from './comparison.ts';
-import { type Effect, gain, lose, type Section } from './feature.ts';
+import { type Change, type Effect, gain, lose, onInterface, type Section } from './feature.ts';
 import { type FeatureFields, planFeatures } from './features/index.ts';
+import { firstInterfaces } from './interface-changes.ts';
 
 export { type Action, compare, type PlanOptions };
 
@@ -157,11 +159,22 @@ function laterEffects(before: Simulation, after: Simulation, key: string): reado
     if (was && is) effects.push(...(feature.networkEffects?.(was, is, change, key) ?? []));
     effects.push(...(feature.podEffects?.(change, key) ?? []));
   }
-  return effects;
+  return hasFeature(after.world, 'mainInterface') ? effects : [...interfaceEffects(change, key), ...effects];
+}
+
+/** What changes on each of our interfaces, for a pod whose eth0 belongs to another plugin. */
+function interfaceEffects(change: Change, key: string): readonly Effect[] {
+  const later = interfaceNetworks(change.after.world, key);
+  return [...interfaceNetworks(change.before.world, key)].flatMap(([name, was]) => {
+    const is = later.get(name);
+    const effects = is ? planFeatures.flatMap((each) => [...(each.networkEffects?.(was, is, change, key) ?? [])]) : [];
+    return effects.map((each) => onInterface(name, each));
+  });
 }
 
 /** Where a new pod gets its address, or why it gets none. */
 function firstEffects(after: Simulation, key: string): readonly Effect[] {
+  if (!hasFeature(after.world, 'mainInterface') && !after.refusals.has(key)) return firstInterfaces(after.world, key);
   const obstacles = withoutAddress(after, key);
   const network = podNetwork(after.world, key);
   if (obstacles.length > 0 || !network) return obstacles;

@@ -4,6 +4,7 @@ import type { Intersection } from '../../../model/intersection.ts';
 import type { PlanFeature } from '../feature.ts';
 import { addressingPlan } from './addressing.ts';
 import { attachmentsPlan } from './attachments.ts';
+import { besidePlan } from './beside.ts';
 import { bgpPlan } from './bgp.ts';
 import { dpdkPlan } from './dpdk.ts';
 import { egressPlan, floatingPlan } from './egress.ts';
@@ -37,6 +38,7 @@ const features = [
   dpdkPlan,
   enforcementPlan,
   bgpPlan,
+  besidePlan,
 ] as const;
 
 /** All features, in the order of their sentences. */

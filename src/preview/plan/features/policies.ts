@@ -28,7 +28,11 @@ export const enforcementPlan: PlanFeature = {
   ],
 };
 
-function* isolationEffects(was: PodNetwork, is: PodNetwork): Iterable<Effect> {
+/** The effects of NetworkPolicies and SecurityGroups that begin or cease to select an interface. */
+export function* isolationEffects(
+  was: Pick<PodNetwork, 'policies'>,
+  is: Pick<PodNetwork, 'policies'>,
+): Iterable<Effect> {
   const isAlike = [was, is].every(({ policies }) => equal(policies.ingress, policies.egress));
   for (const direction of isAlike ? (['ingress'] as const) : (['ingress', 'egress'] as const)) {
     const verb = isAlike ? 'accept and open' : direction === 'ingress' ? 'accept' : 'open';

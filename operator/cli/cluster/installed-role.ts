@@ -1,0 +1,40 @@
+/** The role of an installation, also for users who may not read the NetworkConfig. */
+import { apiVersion, defaultName, type IP, kinds, type NetworkConfig } from '../../../src/api/index.ts';
+import type { PodObject } from '../../../src/kube/objects.ts';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
+import { type RefusableFeature, type Role, roleHas, roleIn, roleRefusal } from '../../../src/model/role.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { UsageError } from '../errors.ts';
+import { type Api, unlessForbidden } from './api.ts';
+
+/** @param namespace where to look if the user may not read the NetworkConfig */
+export async function installedRole(api: Api, namespace: string): Promise<Role> {
+  const stored = api.find(kinds.NetworkConfig, defaultName) as Promise<NetworkConfig | undefined>;
+  return (await unlessForbidden(stored.then((config) => roleIn(config?.spec)))) ?? roleSeenIn(api, namespace);
+}
+
+/** If pods run in a namespace, and none of them has its eth0 from Subnetes, another plugin has connected them. */
+async function roleSeenIn(api: Api, namespace: string): Promise<Role> {
+  const pods = await unlessForbidden(api.listAll<PodObject>(sources.Pod.type, { namespace }));
+  const hasConnectedPod = pods?.some(
+    ({ spec, status }) => !spec?.hostNetwork && status?.phase === 'Running' && status.podIPs?.length,
+  );
+  const ips = hasConnectedPod ? await unlessForbidden(api.listAll<IP>(kinds.IP, { namespace })) : undefined;
+  const isMain = ({ spec, status }: IP): boolean =>
+    (spec.interface ?? mainInterface) === mainInterface && (status?.node ?? spec.node) !== undefined;
+  return ips && !ips.some(isMain) ? 'Secondary' : 'Primary';
+}
+
+/** A NetworkConfig with only the role, for a user who may not read the real one. None if the default role is right. */
+export async function assumedConfig(api: Api, namespace: string): Promise<readonly ManifestObject[]> {
+  const role = await roleSeenIn(api, namespace);
+  if (roleHas(role, 'mainInterface')) return [];
+  return [{ apiVersion, kind: 'NetworkConfig', metadata: { name: defaultName }, spec: { role } }];
+}
+
+/** @throws UsageError with the alternative, if the role lacks the feature that a command needs */
+export function requireFeature(role: Role, feature: RefusableFeature, command: string): void {
+  const refusal = roleRefusal(role, feature, `"subnetes ${command}"`);
+  if (refusal) throw new UsageError(refusal.message);
+}

@@ -1,0 +1,77 @@
+/** Gives a command's temporary pods an interface of ours, in a cluster whose eth0 belongs to another network plugin. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { apiVersion, type Condition, findCondition, kinds, type NodeNetwork } from '../../../src/api/index.ts';
+import { attachmentDefinitions, networksAnnotation } from '../../../src/model/kubernetes/multus.ts';
+import { UsageError } from '../errors.ts';
+import { type Api, unlessForbidden, unlessMissing } from './api.ts';
+import type { TemporaryPod } from './temporary-pods.ts';
+
+/** A NetworkAttachment for temporary pods. */
+export interface TemporaryInterface {
+  readonly name: string;
+  readonly namespace: string;
+  /** The labels of the pods. The NetworkAttachment gets them too. */
+  readonly labels: Readonly<Record<string, string>>;
+  readonly interface: string;
+  readonly subnet: string;
+  readonly usesMultus: boolean;
+  readonly routes?: readonly { readonly destination: string }[];
+  readonly services?: readonly string[];
+}
+
+/** Seconds that the controller gets to accept the NetworkAttachment. */
+const ACCEPT_SECONDS = 60;
+
+/** Whether the container runtime of one of the nodes ignores our drop-in file. */
+export async function needsMultus(api: Api, nodes: readonly string[]): Promise<boolean> {
+  const all = await api.listAll<NodeNetwork>(kinds.NodeNetwork);
+  return all.some(({ metadata, status }) => nodes.includes(metadata.name) && status?.dropIn === 'Unsupported');
+}
+
+/**
+ * Creates the NetworkAttachment, and waits until the controller has accepted it. The caller deletes it.
+ * @returns what the pods need to get the interface
+ * @throws UsageError
+ */
+export async function attachTemporarily(
+  api: Api,
+  { name, namespace, labels, usesMultus, ...spec }: TemporaryInterface,
+  signal: AbortSignal,
+): Promise<Pick<TemporaryPod, 'annotations'>> {
+  if (usesMultus && (await lacksMultus(api, namespace)))
+    throw new UsageError(
+      'the pods of this command can get an interface of Subnetes only through Multus, which is not installed: see "kubectl get vnode"',
+    );
+  await api.apply({
+    apiVersion,
+    kind: 'NetworkAttachment',
+    metadata: { name, namespace, labels },
+    spec: {
+      ...spec,
+      podSelector: { matchLabels: labels },
+      priority: 0,
+      provision: usesMultus ? 'OnRequest' : 'WithPod',
+    },
+  });
+  const deadline = performance.now() + ACCEPT_SECONDS * 1000;
+  for (;;) {
+    const stored = await api.find(kinds.NetworkAttachment, name, namespace);
+    const { conditions } = (stored?.status ?? {}) as { readonly conditions?: readonly Condition[] };
+    // Not Ready, which may be False because of nodes that these pods do not use.
+    const unmet = (['Accepted', 'ResolvedRefs'] as const)
+      .map((type) => findCondition(conditions, type))
+      .filter((condition) => condition?.status !== 'True');
+    if (unmet.length === 0)
+      return usesMultus ? { annotations: { [networksAnnotation]: `${name}@${spec.interface}` } } : {};
+    if (performance.now() > deadline)
+      throw new UsageError(
+        `NetworkAttachment ${namespace}/${name} does not work: ${unmet[0]?.message ?? 'the controller does not answer'}`,
+      );
+    await delay(200, undefined, { signal });
+  }
+}
+
+async function lacksMultus(api: Api, namespace: string): Promise<boolean> {
+  const listing = unlessMissing(api.client.list(attachmentDefinitions, { namespace, limit: 1 }));
+  return (await unlessForbidden(listing.then((list) => list === undefined))) === true;
+}

@@ -1,0 +1,32 @@
+/** Beside another network plugin, a pod's name stands for its address in a Vpc, and not for the address of its eth0. */
+import type { IP } from '../../../src/api/index.ts';
+import { longestMatch, withoutInterface } from '../../../src/explain/trace/interfaces.ts';
+import { type Api, unlessForbidden } from '../cluster/api.ts';
+import { addressesIn, attachmentIn, interfacesOf } from '../cluster/pod-interfaces.ts';
+import { UsageError } from '../errors.ts';
+import type { NamedEnd } from './trace-ends.ts';
+
+/** The receiver's interface in a Subnet of the sender, or else the one to which the sender has the most specific route. */
+export function receivingInterface(from: readonly IP[], to: readonly IP[]): IP | undefined {
+  const routes = from.flatMap((ip) => attachmentIn(ip)?.routes ?? []);
+  const destinations = routes.map(({ destination }) => destination);
+  const match = (ip: IP): number => Math.max(...addressesIn(ip).map((address) => longestMatch(destinations, address)));
+  const usable = to.filter((ip) => addressesIn(ip).length > 0);
+  return (
+    usable.find(({ spec }) => from.some((own) => own.spec.subnet === spec.subnet)) ??
+    usable.sort((a, b) => match(b) - match(a))[0]
+  );
+}
+
+/** The receiver with its addresses in a Vpc. @throws UsageError if the packet can't be traced */
+export async function receiverInVpc(api: Api, sender: NamedEnd, receiver: NamedEnd): Promise<NamedEnd> {
+  if (sender.template)
+    throw new UsageError(`${sender.title} has no pod, so the interface that would send is not known: start one first`);
+  if (!receiver.pod) return receiver;
+  const to = await unlessForbidden(interfacesOf(api, receiver.pod));
+  if (!to) throw new UsageError(`you may not list the IPs of ${receiver.title}: write its address in the Vpc instead`);
+  if (to.length === 0) throw new UsageError(withoutInterface(`${receiver.pod.namespace}/${receiver.pod.name}`));
+  const pod = sender.pod ?? sender.endpoints?.[0];
+  const chosen = receivingInterface((pod && (await unlessForbidden(interfacesOf(api, pod)))) ?? [], to);
+  return { ...receiver, addresses: chosen ? addressesIn(chosen) : [] };
+}

@@ -1,0 +1,109 @@
+/** What people see of an installation beside another network plugin: its role, and each interface that it gives a pod. */
+
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { ipsByTarget, targetKey } from '../../model/indexes.ts';
+import { hasFeature, type Role, roleHas, roleIn } from '../../model/role.ts';
+import { interfaceNetworks, type PodNetwork } from '../../preview/pod-network.ts';
+import type { World } from '../../store/store.ts';
+import { attachmentsFor, isOnRequest } from '../../topology/attachments/attachments.ts';
+import { conditionOf, idsOf, splitId } from '../causes.ts';
+import type { FeatureView, KnownCluster } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+import { networkLines } from './pods.ts';
+
+interface BesideSummary {
+  /** Absent if Subnetes is the cluster's network plugin. */
+  readonly role?: Role;
+}
+
+/** The interfaces of a pod whose eth0 belongs to another plugin. */
+interface BesidePod {
+  /** The network of each interface that the pod has, by its name. Empty for users who may not read Subnets. */
+  readonly networks: Readonly<Record<string, PodNetwork & { readonly routes: readonly string[] }>>;
+  /** Why the pod runs without an interface that a NetworkAttachment defines for it, by the interface's name. */
+  readonly absent: Readonly<Record<string, string>>;
+  readonly isSelected: boolean;
+}
+
+export const besideView: FeatureView<BesideSummary, { readonly beside?: BesidePod }> = {
+  status: {
+    read({ config }) {
+      const role = roleIn(config?.spec);
+      return roleHas(role, 'mainInterface') ? {} : { role };
+    },
+    lines: ({ role }) => [
+      ...(role ? [marked('ok', `role: ${role}; another network plugin serves eth0 and Services`)] : []),
+      ...(role && !roleHas(role, 'nodeAttachment') ? [marked('note', unprobedTunnels)] : []),
+    ],
+  },
+  why: {
+    read(cluster, id) {
+      const [kind, key] = splitId(id);
+      const pod = kind === 'Pod' ? podBeside(cluster.world, key) : undefined;
+      return pod ? { beside: interfacesOf(cluster, key, pod) } : {};
+    },
+    lines: ({ beside }) => (beside ? podLines(beside) : []),
+  },
+  dependencies: {
+    // An interface without an address waits for its fixed IP or for its NetworkAttachment.
+    Pod(world, key) {
+      const pod = podBeside(world, key);
+      if (!pod) return [];
+      const { namespace, name } = pod.meta;
+      return attachmentsFor(world, pod)
+        .filter((each) => ipOfPod(world, pod.meta, each.spec.interface) === undefined)
+        .filter((each) => !(isOnRequest(each) && pod.ready))
+        .flatMap(({ meta, spec }) => [
+          `NetworkAttachment/${namespace}/${meta.name}`,
+          ...idsOf('IP', world.list(ipsByTarget, targetKey('Pod', namespace, name, spec.interface))),
+        ]);
+    },
+  },
+};
+
+const unprobedTunnels =
+  'the agents do not probe the tunnels in this role: test them with "subnetes check connectivity"';
+
+/** A pod whose eth0 belongs to another plugin. */
+function podBeside(world: World<Inputs>, key: string): Inputs['Pod'] | undefined {
+  const pod = hasFeature(world, 'mainInterface') ? undefined : world.get('Pod', key);
+  return pod && !pod.hostNetwork && !pod.terminal ? pod : undefined;
+}
+
+function interfacesOf(cluster: KnownCluster, key: string, pod: Inputs['Pod']): BesidePod {
+  const { world } = cluster;
+  const attachments = attachmentsFor(world, pod);
+  const isReserved = (name: string): boolean =>
+    conditionOf(cluster, `IP/${ipOfPod(world, pod.meta, name)}`, 'Ready')?.reason === 'NotRequested';
+  const absent = attachments
+    .filter(({ spec }) => isReserved(spec.interface))
+    .map((each) => [
+      each.spec.interface,
+      isOnRequest(each)
+        ? `the pod has not asked Multus for NetworkAttachment ${each.meta.name}`
+        : `the pod started without NetworkAttachment ${each.meta.name}. Recreate the pod to add the interface`,
+    ]);
+  const networks = [...interfaceNetworks(world, key)]
+    .filter(([name]) => !isReserved(name))
+    .map(([name, network]) => {
+      const routes = world.get('IP', ipOfPod(world, pod.meta, name) ?? '')?.attachment?.routes ?? [];
+      return [name, { ...network, routes: routes.map(({ destination }) => destination) }];
+    });
+  return {
+    networks: Object.fromEntries(networks),
+    absent: Object.fromEntries(absent),
+    isSelected: attachments.length > 0,
+  };
+}
+
+const podLines = ({ networks, absent, isSelected }: BesidePod): readonly string[] => [
+  '  eth0       belongs to another network plugin, and Subnetes does not filter it',
+  ...(isSelected ? [] : ['  No NetworkAttachment selects this pod.']),
+  ...Object.entries(absent).map(([name, cause]) => `  ${name.padEnd(9)}  absent: ${cause}`),
+  ...Object.entries(networks).flatMap(([name, network]) => [
+    `  ${name}`,
+    ...networkLines(network, undefined).map((line) => `  ${line}`),
+    `    routes     ${['its Subnet', ...network.routes].join(', ')}`,
+  ]),
+];

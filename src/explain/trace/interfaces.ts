@@ -1,0 +1,55 @@
+/** Which of our interfaces a pod uses if its eth0 belongs to another network plugin. */
+
+import { defaultName } from '../../api/index.ts';
+import { type Inputs, keyOf } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { isInRanges, parseCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { subnetNetwork } from '../../topology/addressing/subnets.ts';
+import { additionalIpsOfPod, isUnrequested } from '../../topology/attachments/attachments.ts';
+
+/** The interface of an IP, if answers must name it because a reader would otherwise assume the other plugin's eth0. */
+export const shownInterface = (world: World<Inputs>, ip: string | undefined): string | undefined =>
+  ip === undefined || hasFeature(world, 'mainInterface') ? undefined : world.get('IP', ip)?.spec.interface;
+
+/** The prefix length of the most specific range that contains an address; -1 if none does. */
+export const longestMatch = (ranges: readonly string[], address: string): number =>
+  Math.max(
+    -1,
+    ...ranges
+      .flatMap((text) => parseCidr(text) ?? [])
+      .flatMap((range) => (isInRanges([range], address) ? range.prefix : [])),
+  );
+
+/** Says that Subnetes sees no packet of a pod, by its key. */
+export const withoutInterface = (pod: string): string =>
+  `Pod ${pod} has no interface of Subnetes, and its eth0 belongs to another network plugin. Select the pod with a NetworkAttachment and recreate it, or use the other plugin's tools.`;
+
+/** The key of the IP from which a pod sends to an address, or why that packet never enters OVN. */
+export function sendingInterface(world: World<Inputs>, pod: Inputs['Pod'], to: string): string | Finding {
+  const [best] = additionalIpsOfPod(world, pod)
+    .map((key) => {
+      const ip = world.get('IP', key)!;
+      const onLink = world.derive(subnetNetwork, ip.spec.subnet)?.families.map(({ text }) => text) ?? [];
+      const routed = (ip.attachment?.routes ?? []).map(({ destination }) => destination);
+      return { key, prefix: longestMatch([...onLink, ...routed], to), isAbsent: isUnrequested(world, ip) };
+    })
+    .sort((a, b) => b.prefix - a.prefix || Number(a.isAbsent) - Number(b.isAbsent));
+  if (!best) return { reason: 'Unsupported', message: withoutInterface(keyOf(pod.meta)) };
+  const { podCidrs = [], serviceCidrs = [] } = world.get('NetworkConfig', defaultName)?.spec ?? {};
+  const isOtherPod = longestMatch(podCidrs, to) >= 0;
+  // The routes of a guest are not known, and a guest may have no interface of the other plugin at all.
+  if (pod.virtualMachine && !isOtherPod) return best.key;
+  // Under a default route, which some write as two halves, the agent keeps the nodes on eth0.
+  const isNode =
+    best.prefix <= 1 && world.all('Node').some((name) => world.get('Node', name)?.internalAddresses.includes(to));
+  if (!isNode && best.prefix >= Math.max(0, longestMatch([...podCidrs, ...serviceCidrs], to))) return best.key;
+  const advice = isOtherPod
+    ? "Trace to the receiver's name, or to its address in a Vpc."
+    : `To use ${shownInterface(world, best.key)}, add ${to} to spec.routes of the NetworkAttachment, and recreate the pod.`;
+  return {
+    reason: 'Unsupported',
+    message: `Pod ${keyOf(pod.meta)} sends to ${to} through eth0, which belongs to another network plugin. ${advice}`,
+  };
+}
