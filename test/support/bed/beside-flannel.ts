@@ -1,0 +1,40 @@
+// Two real nodes with Flannel, kube-proxy and CoreDNS, on which `subnetes install --secondary` has run with the test bed's OVN.
+import assert from 'node:assert/strict';
+import { mkdir, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { flannelImage } from '../../../tools/flannel/build.ts';
+import { kubectlProgram } from '../../../tools/kubectl.ts';
+import { productImage } from '../../../tools/product-image.ts';
+import { Cluster } from './cluster.ts';
+import { clusterDns } from './cluster-dns.ts';
+import { distribution } from './distribution.ts';
+import { flannelRolledOut, networkObjects, prepareForPlugin } from './flannel.ts';
+import { runSubnetes } from './subnetes.ts';
+
+export const bareNodes = (): Promise<Cluster> =>
+  Cluster.bare({ nodes: 2, kubelets: true, tls: true, external: true, preloaded: [flannelImage, productImage] });
+
+export async function installBesideFlannel(cluster: Cluster): Promise<void> {
+  const { kube, northbound, southbound, tls, images } = cluster.bed;
+  const { host, hostname } = new URL(kube.underlayUrl);
+  await prepareForPlugin(cluster);
+  // On the userspace datapath, the node's address is on a bridge.
+  await cluster.apply(...networkObjects(host, `--iface-can-reach=${hostname}`).flannel);
+  await flannelRolledOut(cluster);
+  await cluster.kubectl('wait', '--for=condition=Ready', '--timeout=120s', 'node', '--all');
+  await cluster.apply(...clusterDns(images.agnhost));
+  const { code, stderr } = await runSubnetes(kube.kubeconfig, [
+    ...['install', '--secondary', `--northbound=${northbound.underlay}`, `--southbound=${southbound.underlay}`],
+    ...[`--tls-ca=${tls!.ca}`, `--tls-cert=${tls!.cert}`, `--tls-key=${tls!.key}`],
+  ]);
+  assert.equal(code, 0, stderr);
+}
+
+/** Creates a folder with the commands kubectl and subnetes. */
+export async function commandFolder({ bed }: Cluster): Promise<string> {
+  const folder = join(bed.directory, 'commands');
+  await mkdir(folder);
+  await symlink(distribution('cli/subnetes.js'), join(folder, 'subnetes'));
+  await symlink(await kubectlProgram(), join(folder, 'kubectl'));
+  return folder;
+}

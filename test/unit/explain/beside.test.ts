@@ -1,0 +1,156 @@
+// What the commands say if another network plugin serves eth0.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { checksOf } from '../../../operator/cli/check/checks.ts';
+import { testRanges } from '../../../operator/cli/check/test-network.ts';
+import { whyText } from '../../../operator/cli/commands/why.ts';
+import { receivingInterface } from '../../../operator/cli/trace/vpc-ends.ts';
+import { workloads } from '../../../src/explain/page/workloads.ts';
+import { Names } from '../../../src/explain/trace/names.ts';
+import { packetOf } from '../../../src/explain/trace/packet.ts';
+import { why } from '../../../src/explain/why.ts';
+import { refusableFeatures } from '../../../src/model/role.ts';
+import { plan } from '../../../src/preview/plan/plan.ts';
+import { History, sketch } from '../../support/topology/history.ts';
+
+describe('the commands beside another network plugin', () => {
+  const selector = 'podSelector: {matchLabels: {app: db}}';
+  const cluster = () =>
+    History.of(
+      'NetworkConfig default {role: Secondary, podCidrs: [10.244.0.0/16], serviceCidrs: [10.96.0.0/16]}',
+      'Vpc red {}',
+      'Vpc blue {}',
+      'Subnet red {vpc: red, cidrs: [10.1.0.0/24], allowedNamespaces: {from: All}}',
+      'Subnet blue {vpc: blue, cidrs: [10.2.0.0/24], allowedNamespaces: {from: All}}',
+      'Namespace t',
+      `NetworkAttachment t/red {${selector}, interface: net1, subnet: red, routes: [{destination: 0.0.0.0/0}]}`,
+      `NetworkAttachment t/blue {${selector}, interface: net2, subnet: blue, routes: [{destination: 10.96.0.81/32}]}`,
+      'Pod t/db {nodeName: n1} with {labels: {app: db}}',
+      'Pod t/plain {nodeName: n1}',
+    );
+  const said = (history: History, id: string) => whyText(id, why(history.now, id)!);
+  const planned = (line: string, hidden: readonly string[] = []) =>
+    plan(
+      [...cluster().now.objects.values()].filter(({ kind }) => !hidden.includes(kind)),
+      [
+        {
+          apiVersion:
+            { Pod: 'v1', Service: 'v1', NetworkPolicy: 'networking.k8s.io/v1' }[sketch(line).kind] ??
+            'subnetes.io/v1alpha1',
+          ...sketch(line),
+        },
+      ],
+    );
+  const effects = (line: string, hidden?: readonly string[]) =>
+    planned(line, hidden).pods.map(({ pods, effect }) => `${pods} ${effect}`);
+
+  it("trace starts at the interface that the pod's routes choose", () => {
+    const { world } = cluster().apply(
+      'Node n9 with {status: {addresses: [{type: InternalIP, address: 172.30.0.19}]}}',
+    ).now;
+    const sender = (to: string, pod = 'db') => {
+      const packet = packetOf(world, 't', { pod, to, protocol: 'ICMP' });
+      return 'reason' in packet ? packet.message : new Names(world, 't').end(packet.from);
+    };
+    for (const to of ['10.1.0.9', '203.0.113.1']) assert.equal(sender(to), 't/db (net1)');
+    for (const to of ['10.2.0.9', '10.96.0.81']) assert.equal(sender(to), 't/db (net2)');
+    for (const to of ['10.244.1.2', '10.96.0.10', '172.30.0.19', '2001:db8::1'])
+      assert.match(sender(to), /through eth0/);
+    assert.match(sender('10.1.0.9', 'plain'), /t\/plain has no interface of Subnetes/);
+  });
+
+  it('trace ends at the interface that the sender can reach', () => {
+    const ip = (subnet: string, address: string, ...routes: string[]) =>
+      ({
+        spec: { subnet, addresses: [address], attachment: { routes: routes.map((destination) => ({ destination })) } },
+      }) as never;
+    const receiver = [ip('a', '10.1.0.2'), ip('b', '10.2.0.2')];
+    assert.equal(receivingInterface([ip('b', '10.2.0.3', '10.1.0.0/24')], receiver), receiver[1]);
+    assert.equal(receivingInterface([ip('c', '10.3.0.3', '10.2.0.0/16')], receiver), receiver[1]);
+  });
+
+  it('why shows each interface with its own policies', () => {
+    const history = cluster().apply(`SecurityGroup t/closed {${selector}, interfaces: [net2]}`);
+    const [, first = '', second = ''] = said(history, 'Pod/t/db').split(/^ {2}net\d$/m);
+    assert.match(first, /Subnet red.*incoming +every connection/s);
+    assert.match(second, /Subnet blue.*incoming +SecurityGroup t\/closed/s);
+  });
+
+  it("why finds an unselected pod healthy, even without its node's agent", () => {
+    const history = cluster().apply('Node n1', 'Pod other/plain {nodeName: n1}');
+    assert.match(said(history, 'Pod/other/plain'), /is Ready.*No NetworkAttachment selects/s);
+    assert.match(said(history, 'Pod/t/db'), /because of NodeNetwork n1/);
+  });
+
+  it('why follows a waiting pod to its missing Subnet', () => {
+    const history = cluster().apply(
+      'NetworkAttachment u/lost {podSelector: {}, interface: net1, subnet: lost}',
+      'Pod u/a {nodeName: n1}',
+    );
+    assert.match(said(history, 'Pod/u/a'), /not Ready because of Subnet lost/);
+  });
+
+  it('plan names the interface, also for a team that may not read Subnets', () => {
+    for (const hidden of [[], ['Vpc', 'Subnet', 'IP']])
+      assert.deepEqual(effects('SecurityGroup t/closed {podSelector: {}, interfaces: [net2]}', hidden), [
+        'db accept only connections that SecurityGroup t/closed allows (on net2)',
+      ]);
+  });
+
+  it('plan gives a new pod its interfaces, and has nothing against an unselected one', () => {
+    const pod = 'Pod t/new {nodeName: n1, containers: [{name: a, image: a}]}';
+    assert.deepEqual(effects(pod), []);
+    assert.deepEqual(effects(`${pod} with {labels: {app: db}}`).sort(), [
+      'new get interface net1 in Subnet red',
+      'new get interface net2 in Subnet blue',
+    ]);
+  });
+
+  it('plan says that it does not know what a NetworkPolicy does to eth0', () => {
+    assert.match(planned('NetworkPolicy t/closed {podSelector: {}}').notes?.join() ?? '', /t\/closed: .* on eth0/);
+  });
+
+  it('plan does not take a Subnet that a team may not read for missing', () => {
+    const attachment = `NetworkAttachment t/more {${selector}, interface: net3, subnet: red}`;
+    assert.deepEqual(effects(attachment, ['Vpc', 'Subnet', 'IP']), [
+      'db get interface net3 in Subnet red at their next start',
+    ]);
+  });
+
+  it('plan and why name the refusal of a Service', () => {
+    const service =
+      'Service t/db {selector: {app: db}, ports: [{port: 80}]} with {labels: {service.kubernetes.io/service-proxy-name: subnetes}}';
+    assert.match(planned(service).notes?.join() ?? '', /without spec\.selector/);
+    assert.match(said(cluster().apply(service), 'Service/t/db'), /NotPrimary/);
+  });
+
+  it('topology shows a pod in the Subnet of each interface', () => {
+    assert.deepEqual(
+      workloads(cluster().now).map(({ name, subnet }) => `${name} ${subnet}`),
+      ['db red', 'db blue'],
+    );
+  });
+
+  it("check avoids the other plugin's ranges, and names the interface of each attempt", () => {
+    assert.deepEqual(testRanges(['10.96.0.5', 'fd96::5'], ['198.18.0.0/15']), ['172.31.240.0/20', '2001:2:0:1::/64']);
+    const server = { node: 'n2', addresses: ['172.31.240.2'] };
+    const checks = checksOf({
+      home: 'n1',
+      open: [server],
+      closed: server,
+      service: ['10.96.0.5'],
+      name: 'open',
+      apiServer: ['10.96.0.1'],
+      device: 'net1',
+    });
+    assert.deepEqual(
+      checks.map(({ what }) => what).filter((what) => !what.startsWith('net1: ')),
+      ['eth0: DNS: name of a Service', 'eth0: API server'],
+    );
+  });
+
+  it('the guide has a row for each refused feature, and for no other', () => {
+    const guide = readFileSync(new URL('../../../docs/install/beside.md', import.meta.url), 'utf8');
+    assert.deepEqual(guide.match(/(?<=<!-- )\w+(?= -->)/g)?.sort(), [...refusableFeatures].sort());
+  });
+});
