@@ -1,4 +1,9 @@
 # Generated from crds/schemas and operator/install by `make generate`: do not edit.
+# With Primary, the default, Subnetes is the cluster's network plugin.
+# With Secondary, the present plugin keeps eth0 and Services, and Subnetes gives pods additional interfaces.
+# Secondary needs the cluster's present ranges in networkConfig.podCidrs and networkConfig.serviceCidrs. You can't change the role later.
+role: ""
+
 # The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.
 image:
   repository: subnetes

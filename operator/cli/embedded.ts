@@ -9,6 +9,7 @@ export const embeddedPrograms = {
   'probe.js': { entry: 'check/probe.ts', platform: 'node' },
   'eavesdropper.js': { entry: 'check/eavesdropper.ts', platform: 'node' },
   'collector.js': { entry: 'commands/collector.ts', platform: 'node' },
+  'node-survey.js': { entry: 'install/secondary/survey-script.ts', platform: 'node' },
   'node-files.js': { entry: 'move/node-files.ts', platform: 'node' },
 } as const;
 

@@ -114,6 +114,7 @@ const runTidily: typeof run = (action) =>
 
 command('install', 'install or upgrade Subnetes; settings that you omit keep their current values')
   .option('-f, --values <file...>', 'files with values of the Helm chart; flags override them')
+  .option('--secondary', "run beside the cluster's network plugin, which keeps eth0 and Services")
   .option(
     '--pod-cidrs <ranges>',
     'address ranges of pods (default: detected, else 10.244.0.0/16, fd00:10:244::/64 or both)',
@@ -220,6 +221,11 @@ command('move', 'move one node from Flannel to Subnetes: drain it, wait for its 
 command('uninstall', 'ask for confirmation, then remove Subnetes from the cluster, its nodes and the OVN databases')
   .option('--yes', 'do not ask for confirmation')
   .option('--image <name>', 'image of controller and agent (default: the installed one)')
+  .option('--cni-bin-dir <folder>', "the container runtime's folder of CNI plugins (default: the installed one)")
+  .option(
+    '--cni-conf-dir <folder>',
+    "the container runtime's folder of CNI configurations (default: the installed one)",
+  )
   .addOption(timeout('10m'))
   .action(
     run<UninstallFlags>(async (flags, signal) => (await import('./install/uninstall.ts')).uninstall(flags, signal)),

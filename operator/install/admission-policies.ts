@@ -4,7 +4,15 @@
  * ValidatingAdmissionPolicies live in the API server; a webhook would be an outage risk for a network.
  */
 import { kinds } from '../../src/api/generated/kinds.ts';
-import { classLabel, group, labels, serviceAccounts, systemNamespace, version } from '../../src/api/group.ts';
+import {
+  classLabel,
+  group,
+  labels,
+  serviceAccounts,
+  speakerLabel,
+  systemNamespace,
+  version,
+} from '../../src/api/group.ts';
 import { derivedPrefix, importLabel } from '../../src/model/clusters/service-exports.ts';
 import { attachmentDefinitions, definitionConfig } from '../../src/model/kubernetes/multus.ts';
 import { partKinds } from '../../src/model/vpc-claims.ts';
@@ -145,6 +153,31 @@ export function admissionPolicies(): readonly Manifest[] {
       ],
     }),
   ];
+}
+
+/** Beside another network plugin, the controller writes Nodes only to start BGP speakers. RBAC can't limit a patch to one label. */
+export function speakerLabelOnly(): readonly Manifest[] {
+  const unchanged = ['?status', 'metadata.?annotations', 'metadata.?finalizers', 'metadata.?ownerReferences'].map(
+    (field) => `dyn(object).${field} == dyn(oldObject).${field}`,
+  );
+  const sameLabels = ['before', 'after'].map(
+    (side) => `variables.${side}.all(key, key == '${speakerLabel}' || variables.before[?key] == variables.after[?key])`,
+  );
+  return policy('subnetes-speaker-label-only', {
+    api: { apiGroups: [''], apiVersions: ['v1'], operations: ['UPDATE'] },
+    resources: ['nodes/status'],
+    matchConditions: [
+      { name: 'is-controller', expression: `request.userInfo.username == '${userName(serviceAccounts.controller)}'` },
+    ],
+    variables: { before: 'oldObject.metadata.?labels.orValue({})', after: 'object.metadata.?labels.orValue({})' },
+    validations: [
+      {
+        expression: [...unchanged, ...sameLabels].join(' && '),
+        message: `beside another network plugin, the Subnetes controller changes only the label ${speakerLabel} of a Node`,
+        reason: 'Forbidden',
+      },
+    ],
+  });
 }
 
 /** CEL for the value of an object's label; empty without it. */

@@ -20,7 +20,8 @@ const image = `{{- $ovnImage := .Values.ovn.image | default (printf "subnetes-ov
 {{- fail "ovn.image does not have the tag of a release, so ovn.version cannot choose its variant: leave ovn.version out" }}
 {{- end }}
 {{- $ovnImage = printf "%s-%v" (regexReplaceAll "${versionSuffix}$" $ovnImage "") .Values.ovn.version | trimSuffix "-${defaultOvnVersion}" }}
-{{- else if regexMatch "${releaseTag}(@|$)" $ovnImage }}
+{{- end }}
+{{- if regexMatch "${releaseTag}(@|$)" $ovnImage }}
 {{- with (lookup "apps/v1" "DaemonSet" "${systemNamespace}" "${ovnPrograms.central}").spec }}
 {{- with (first .template.spec.containers).image | regexFind "${releaseTag}${versionSuffix}" | splitList "-" | last }}
 {{- fail (printf "this cluster has OVN %s, whose databases do not go back to ${defaultOvnVersion}: set ovn.version to %s" . .) }}

@@ -2,10 +2,12 @@
  * The part of the chart's notes that compares the values with the cluster, and names those that `subnetes install` would have chosen. The chart does
  * not choose them itself, because Argo CD renders it without a cluster, and must get the same objects.
  */
+
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
+import { isSecondary } from './chart-role.ts';
 import { apiServerConfigMap } from './programs.ts';
 
-const apiServer = `{{- if not (or (.Values.apiServer).host (lookup "v1" "ConfigMap" "${systemNamespace}" "${apiServerConfigMap}")) }}
+const apiServer = `{{- if not (or ${isSecondary} (.Values.apiServer).host (lookup "v1" "ConfigMap" "${systemNamespace}" "${apiServerConfigMap}")) }}
 
 Warning: without kube-proxy, the programs do not reach the API server. Set apiServer.host and apiServer.port.
 {{- end }}`;

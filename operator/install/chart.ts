@@ -3,6 +3,7 @@
  * chart's values. So the chart, install.yaml and `subnetes install` can't differ.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import packageFile from '../../package.json' with { type: 'json' };
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
@@ -11,6 +12,7 @@ import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
 import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
 import { resourcesPlaceholder, rightResources, withResources } from './chart-resources.ts';
+import { isSecondary, rightRole } from './chart-role.ts';
 import { valueWarnings } from './chart-warnings.ts';
 import { configJob } from './config-job.ts';
 import { type Manifest, toYaml } from './manifest.ts';
@@ -19,7 +21,7 @@ import { type BundledOvnSettings, bundledDatabase, bundledOvn } from './ovn.ts';
 import { dpdkDefaults } from './ovn-dpdk.ts';
 import { userspaceRisk } from './ovn-nodes.ts';
 import { defaultOvnVersion, newInstallationOvnVersion } from './ovn-versions.ts';
-import { nodePaths, programDefaults } from './programs.ts';
+import { nodePaths, programDefaults, secondaryFlag } from './programs.ts';
 import { otherRequests } from './requests.ts';
 import { type InstallSettings, leaseSettings } from './settings.ts';
 import { valuesSchema } from './values-schema.ts';
@@ -107,7 +109,14 @@ const scrapedFields = [
 /** The files of the chart by their paths in it. */
 export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, string> {
   // Helm creates the namespace itself, and needs it before the chart.
-  const all = installation(schemas, marked).filter(({ kind }) => kind !== 'Namespace');
+  const primary = installation(schemas, marked).filter(({ kind }) => kind !== 'Namespace');
+  const secondary = installation(schemas, { ...marked, role: 'Secondary' }).filter(({ kind }) => kind !== 'Namespace');
+  // The programs differ only in a flag, which toTemplate makes conditional.
+  const isShared = (manifest: Manifest): boolean =>
+    manifest.apiVersion === 'apps/v1' ||
+    [primary, secondary].every((objects) => objects.some((other) => isDeepStrictEqual(manifest, other)));
+  const all = secondary.filter(isShared);
+  const onlyIn = (objects: readonly Manifest[]): string => toTemplate(objects.filter((one) => !isShared(one)));
   const isDefinition = ({ kind }: Manifest): boolean => kind === 'CustomResourceDefinition';
   return new Map([
     ['Chart.yaml', stringify(chart)],
@@ -120,6 +129,10 @@ export function chartFiles(schemas: readonly KindSchema[]): ReadonlyMap<string, 
     [
       'templates/subnetes.yaml',
       `${rightNamespace}${rightLeaseTimes}${rightResources}${withOwnSecret(toTemplate(all.filter((manifest) => !isDefinition(manifest))))}`,
+    ],
+    [
+      'templates/role.yaml',
+      `${rightRole}{{- if ${isSecondary} }}\n${onlyIn(secondary)}{{- else }}\n${onlyIn(primary)}{{- end }}\n`,
     ],
     ['templates/ovn.yaml', ovn()],
     ['templates/network.yaml', network()],
@@ -188,6 +201,9 @@ function toTemplate(manifests: readonly Manifest[]): string {
         /minAvailable: 1$/m,
         'minAvailable: {{ if eq (int .Values.controller.replicas) 1 }}0{{ else }}1{{ end }}',
       )
+      .replace(new RegExp(`^ +- ${secondaryFlag}$`, 'gm'), `{{- if ${isSecondary} }}\n$&\n{{- end }}`)
+      // A string literal of CEL.
+      .replace(/expression: .*⟦text ([\w.]+)⟧.*/g, 'expression: {{ toJson .Values.$1 | quote }}')
       // Brackets of an IPv6 address would begin a list.
       .replace(/⟦text metrics\.address⟧:\d+/g, '"$&"')
       .replace(/⟦text ([\w.]+)⟧/g, (_, value: string) => expressions[value] ?? `{{ .Values.${value} }}`)
@@ -268,6 +284,9 @@ data:
 {{- $spec = merge $spec (dict "database" (dict "tlsSecret" "${bundledDatabase.tlsSecret}")) }}
 {{- end }}
 {{- if $spec }}
+{{- if ${isSecondary} }}
+{{- $_ := set $spec "role" "Secondary" }}
+{{- end }}
 {{- $labels := dict "app.kubernetes.io/managed-by" "Helm" }}
 {{- $annotations := dict "meta.helm.sh/release-name" .Release.Name "meta.helm.sh/release-namespace" .Release.Namespace "helm.sh/resource-policy" "keep" }}
 {{- $metadata := dict "name" "${defaultName}" "labels" $labels "annotations" $annotations }}
@@ -334,6 +353,10 @@ function values(): string {
   const section = (comment: string, content: object): string =>
     `${comment.replace(/^/gm, '# ')}\n${stringify(content, { lineWidth: 0, aliasDuplicateObjects: false })}`;
   return [
+    section(
+      "With Primary, the default, Subnetes is the cluster's network plugin.\nWith Secondary, the present plugin keeps eth0 and Services, and Subnetes gives pods additional interfaces.\nSecondary needs the cluster's present ranges in networkConfig.podCidrs and networkConfig.serviceCidrs. You can't change the role later.",
+      { role: '' },
+    ),
     section("The image of the Subnetes controller and agent. If tag is empty, the chart's version is used.", {
       image: { repository: 'subnetes', tag: '', pullPolicy: '' },
     }),

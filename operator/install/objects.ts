@@ -2,16 +2,18 @@
  * Everything that a cluster needs, in the order in which it can be applied: namespace, kinds, roles, admission policies, the programs,
  * and NetworkConfig `default` when its values are given.
  */
+
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import { customResourceDefinition } from '../../src/generate/custom-resource-definition.ts';
 import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
-import { admissionPolicies } from './admission-policies.ts';
+import { admissionPolicies, speakerLabelOnly } from './admission-policies.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
 import { bundledOvn } from './ovn.ts';
 import { apiServerConfigMap, programs } from './programs.ts';
 import { rbac } from './rbac.ts';
-import { type InstallSettings, isBundled, splitHostPort } from './settings.ts';
+import { roleGuard } from './role-guard.ts';
+import { type InstallSettings, installs, isBundled, roleOfSettings, splitHostPort } from './settings.ts';
 import { speaker } from './speaker.ts';
 
 /**
@@ -20,6 +22,8 @@ import { speaker } from './speaker.ts';
  */
 export function installation(schemas: readonly KindSchema[], settings: InstallSettings = {}): readonly Manifest[] {
   const { apiServer, networkConfig, metrics, crds } = settings;
+  const role = roleOfSettings(settings);
+  const ownsNetwork = installs(settings, 'mainInterface');
   const selectable = (manifest: Manifest): Manifest => ({
     ...manifest,
     metadata: { ...manifest.metadata, labels: { ...manifest.metadata.labels, ...metrics?.labels } },
@@ -35,8 +39,10 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
       },
     },
     ...(crds?.enabled === false ? [] : schemas.map((schema) => withLabels(customResourceDefinition(schema)))),
-    ...rbac(isBundled(settings.ovn)),
+    ...rbac(isBundled(settings.ovn), role),
     ...admissionPolicies(),
+    ...(installs(settings, 'foreignWrites') ? [] : speakerLabelOnly()),
+    ...(ownsNetwork ? [] : roleGuard(settings)),
     ...(apiServer === undefined ? [] : [apiServerAddress(apiServer)]),
     ...(isBundled(settings.ovn) ? bundledOvn(settings.ovn, settings) : []),
     ...programs(settings),
@@ -45,12 +51,20 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
     ...(metrics?.prometheusRule?.enabled === true ? [selectable(prometheusRule)] : []),
     ...(networkConfig === undefined
       ? []
-      : [{ apiVersion, kind: 'NetworkConfig', metadata: { name: defaultName }, spec: networkConfig }]),
+      : [
+          {
+            apiVersion,
+            kind: 'NetworkConfig',
+            metadata: { name: defaultName },
+            spec: ownsNetwork ? networkConfig : { ...networkConfig, role },
+          },
+        ]),
   ];
 }
 
 /** The end of install.yaml: objects with the settings that only the user knows, as comments to fill in. */
 export const unfilled = `# What only you know; 'operator/install/main.ts --help' lists the flags that fill it in.
+# This file makes Subnetes the cluster's network plugin. 'subnetes install --secondary --dry-run' prints the manifests for running beside another one.
 # ---
 # # Where nodes reach the API server without a Service; needed without kube-proxy, before the programs start.
 # apiVersion: v1

@@ -8,7 +8,7 @@ import { hostPort } from '../../src/net/text.ts';
 import { metricsPort } from '../monitoring/prometheus-operator.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
-import { defaultImage, type InstallSettings, type LeaseSetting, leaseSettings } from './settings.ts';
+import { defaultImage, type InstallSettings, installs, type LeaseSetting, leaseSettings } from './settings.ts';
 
 /** The label that names the program to which an object belongs. */
 export const componentLabel = 'app.kubernetes.io/component';
@@ -103,10 +103,15 @@ function scraped(name: 'controller' | 'agent', { metrics }: InstallSettings) {
   };
 }
 
+/** Programs of releases that do not know the role refuse this flag, and so change nothing. */
+export const secondaryFlag = '--role=Secondary';
+
 /** Flags that both programs understand. */
-function commonArgs(name: 'controller' | 'agent', { logLevel, metrics }: InstallSettings): readonly string[] {
+function commonArgs(name: 'controller' | 'agent', settings: InstallSettings): readonly string[] {
+  const { logLevel, metrics } = settings;
   const address = metrics?.address;
   return [
+    ...(installs(settings, 'mainInterface') ? [] : [secondaryFlag]),
     ...(logLevel === undefined ? [] : ['--log-level', logLevel]),
     ...(address === undefined ? [] : ['--health-address', hostPort(address, healthPorts[name])]),
   ];

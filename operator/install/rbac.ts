@@ -1,11 +1,13 @@
 /**
  * Who may do what: least-privilege roles, derived from the registry of kinds. A new kind gets its rights here without a line being added.
  */
+
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, serviceAccounts, systemNamespace } from '../../src/api/group.ts';
 import type { KindDescriptor } from '../../src/api/resource.ts';
 import { serviceExports, serviceImports } from '../../src/model/clusters/service-exports.ts';
 import { attachmentDefinitions } from '../../src/model/kubernetes/multus.ts';
+import { type Role, type RoleFeature, roleHas } from '../../src/model/role.ts';
 import { partKinds } from '../../src/model/vpc-claims.ts';
 import { passwordsSecret } from '../../src/node/bgp/sessions.ts';
 import type { IdentityName } from '../ovn/identities.ts';
@@ -94,6 +96,23 @@ export const controllerRules: readonly PolicyRule[] = [
   recordEvents,
 ];
 
+/** The resources that the controller writes only for a feature that one role lacks. */
+const writtenFor: Readonly<Record<string, RoleFeature>> = {
+  'pods/eviction': 'mainInterface',
+  'clusternetworkpolicies/status': 'foreignWrites',
+  services: 'serviceExports',
+  [serviceImports.plural]: 'serviceExports',
+};
+
+function controllerRulesIn(role: Role): readonly PolicyRule[] {
+  return controllerRules.flatMap((rule) => {
+    const features = rule.resources.flatMap((resource) => writtenFor[resource] ?? []);
+    if (features.every((feature) => roleHas(role, feature))) return [rule];
+    const verbs = rule.verbs.filter((verb) => read.includes(verb));
+    return verbs.length > 0 ? [{ ...rule, verbs }] : [];
+  });
+}
+
 /** What the controller may do in its own namespace: be elected, read the certificates that NetworkConfig names, and read the state of the bundled OVN for its metrics. */
 export const ownNamespaceRules: readonly PolicyRule[] = [
   core(['secrets'], ['get']),
@@ -127,11 +146,11 @@ const withOwnSecret = (rule: PolicyRule): PolicyRule =>
   rule.resources.includes('secrets') ? { ...rule, resourceNames: ['ovn' satisfies IdentityName] } : rule;
 
 /** The roles and their bindings. */
-export function rbac(hasBundledOvn = false): readonly Manifest[] {
+export function rbac(hasBundledOvn = false, role: Role = 'Primary'): readonly Manifest[] {
   return [
     serviceAccount(serviceAccounts.controller),
     serviceAccount(serviceAccounts.agent),
-    clusterRole('subnetes-controller', controllerRules),
+    clusterRole('subnetes-controller', controllerRulesIn(role)),
     clusterRoleBinding('subnetes-controller', serviceAccounts.controller),
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',

@@ -2,6 +2,7 @@
  * The objects of the uninstallation (operator/uninstall): a DaemonSet that cleans each node as soon as its agent has ended, and a Job that does
  * the rest. It needs more rights than Subnetes itself, so it brings its own roles.
  */
+
 import { kinds } from '../../src/api/generated/kinds.ts';
 import { group, systemNamespace } from '../../src/api/group.ts';
 import { installationLabels, type Manifest } from './manifest.ts';
@@ -16,6 +17,7 @@ import {
   pathsOf,
   pullSecrets,
 } from './programs.ts';
+import { dropInFolderAnnotation, roleGuardName, roleGuardTypes } from './role-guard.ts';
 import type { InstallSettings } from './settings.ts';
 
 /** Name of all objects of the uninstallation. */
@@ -41,6 +43,7 @@ const clusterMetadata = { name: `subnetes-${removalName}`, labels: metadata.labe
 /** The objects of the uninstallation. The Job tolerates every taint, so it must be kept off the nodes that are `down`. */
 export function removal(settings: InstallSettings = {}, down: readonly string[] = []): readonly Manifest[] {
   const { labels } = metadata;
+  const annotations = { [dropInFolderAnnotation]: pathsOf(settings).configurations };
   const subjects = [{ kind: 'ServiceAccount', name: removalName, namespace: systemNamespace }];
   const roleRef = { apiGroup: 'rbac.authorization.k8s.io' };
   const rbac = 'rbac.authorization.k8s.io/v1';
@@ -66,7 +69,10 @@ export function removal(settings: InstallSettings = {}, down: readonly string[] 
       apiVersion: 'apps/v1',
       kind: 'DaemonSet',
       metadata,
-      spec: { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: nodePod(settings) } },
+      spec: {
+        selector: { matchLabels: labels },
+        template: { metadata: { labels, annotations }, spec: nodePod(settings) },
+      },
     },
     {
       apiVersion: 'batch/v1',
@@ -75,14 +81,22 @@ export function removal(settings: InstallSettings = {}, down: readonly string[] 
       // It can start again at any point.
       spec: {
         backoffLimit: 20,
-        template: { metadata: { labels: installationLabels }, spec: clusterPod(settings, down) },
+        template: { metadata: { labels: installationLabels, annotations }, spec: clusterPod(settings, down) },
       },
     },
   ];
 }
 
 function nodePod(settings: InstallSettings) {
-  const program = container('uninstall', settings);
+  const cleaner = container('uninstall', settings);
+  // It tells the Job that the program runs.
+  const startupProbe = {
+    httpGet: cleaner.livenessProbe.httpGet,
+    periodSeconds: 2,
+    timeoutSeconds: 5,
+    failureThreshold: 150,
+  };
+  const program = { ...cleaner, startupProbe };
   const { configurations, plugins } = pathsOf(settings);
   const paths = ['--cni-conf-dir', configurations, '--cni-bin-dir', plugins];
   return agentPod(
@@ -130,6 +144,15 @@ const clusterRules = [
   // The condition NetworkUnavailable of nodes whose agent was away.
   { apiGroups: [''], resources: ['nodes'], verbs: ['list'] },
   { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },
+  // Those that the controller wrote for Services with additional interfaces.
+  { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'delete'] },
+  // Helm and GitOps tools never delete this policy.
+  {
+    apiGroups: [roleGuardTypes.policy.group],
+    resources: Object.values(roleGuardTypes).map(({ plural }) => plural),
+    resourceNames: [roleGuardName],
+    verbs: ['delete'],
+  },
 ];
 
 const namespaceRules = [

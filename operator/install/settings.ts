@@ -3,6 +3,7 @@
 import { parseArgs } from 'node:util';
 import packageFile from '../../package.json' with { type: 'json' };
 import type { NetworkConfigSpecProps } from '../../src/constructs/network-config.ts';
+import { type Role, type RoleFeature, roleHas, roleIn } from '../../src/model/role.ts';
 import type { BundledOvnVersion } from './ovn-versions.ts';
 
 /** The names of the containers of `ovn-central`. */
@@ -45,6 +46,8 @@ export const isBundled = (ovn: BundledOvnSettings | undefined): ovn is BundledOv
 
 /** Settings of the installation; every one has a default. */
 export interface InstallSettings {
+  /** With `Secondary`, another network plugin keeps eth0 and Services. Default: the role in `networkConfig`, else `Primary`. */
+  readonly role?: Role;
   /** Container image of both programs (`make image` builds it); default `subnetes:VERSION`. */
   readonly image?: string;
   /**
@@ -134,6 +137,13 @@ export interface InstallSettings {
   readonly crds?: { readonly enabled?: boolean };
 }
 
+/** The role that the settings install. */
+export const roleOfSettings = ({ role, networkConfig }: InstallSettings): Role => role ?? roleIn(networkConfig);
+
+/** Whether an installation with these settings has a feature. */
+export const installs = (settings: InstallSettings, feature: RoleFeature): boolean =>
+  roleHas(roleOfSettings(settings), feature);
+
 /** The settings of the Lease, with the controller's flag for each and its default. */
 export const leaseSettings = {
   leaseDurationSeconds: { flag: 'lease-duration', seconds: 15 },
@@ -154,6 +164,7 @@ export function imageBeside({ image = defaultImage }: InstallSettings, suffix: s
 
 /** The flags that {@link readSettings} reads. */
 export const settingsHelp = `Prints the installation of one cluster; all flags are optional:
+  --secondary                 runs beside the cluster's network plugin; --pod-cidrs then names the ranges of that plugin
   --image NAME                container image of the programs (${defaultImage})
   --api-server HOST:PORT      where nodes reach the API server without a Service; needed without kube-proxy
   --pod-cidrs CIDR,CIDR       ranges of the Subnet "default"
@@ -177,6 +188,7 @@ export function readSettings(args: readonly string[]): InstallSettings | undefin
   const { values } = parseArgs({
     args: [...args],
     options: {
+      secondary: { type: 'boolean' },
       image: { type: 'string' },
       'api-server': { type: 'string' },
       northbound: list,
@@ -200,6 +212,7 @@ export function readSettings(args: readonly string[]): InstallSettings | undefin
     database: Object.keys(database).length > 0 ? database : undefined,
   });
   return present({
+    role: values.secondary ? ('Secondary' as const) : undefined,
     image,
     apiServer,
     insecureOvsdbTcp,

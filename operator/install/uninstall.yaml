@@ -68,6 +68,22 @@ rules:
       - nodes/status
     verbs:
       - patch
+  - apiGroups:
+      - discovery.k8s.io
+    resources:
+      - endpointslices
+    verbs:
+      - list
+      - delete
+  - apiGroups:
+      - admissionregistration.k8s.io
+    resources:
+      - validatingadmissionpolicybindings
+      - validatingadmissionpolicies
+    resourceNames:
+      - subnetes-secondary-role
+    verbs:
+      - delete
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -173,6 +189,8 @@ spec:
       labels:
         app.kubernetes.io/part-of: subnetes
         app.kubernetes.io/component: uninstall
+      annotations:
+        subnetes.io/drop-in-folder: /etc/cni/net.d
     spec:
       serviceAccountName: uninstall
       hostNetwork: true
@@ -236,6 +254,14 @@ spec:
               path: /readyz
             periodSeconds: 5
             timeoutSeconds: 5
+          startupProbe:
+            httpGet:
+              host: 127.0.0.1
+              port: 9462
+              path: /healthz
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 150
           args:
             - node
             - --wait-for-confirmation
@@ -299,6 +325,8 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/part-of: subnetes
+      annotations:
+        subnetes.io/drop-in-folder: /etc/cni/net.d
     spec:
       serviceAccountName: uninstall
       hostNetwork: true

@@ -33,6 +33,7 @@ const switched = object<Part<'crds'>>({ enabled: flag }, { example: '{enabled: t
 
 /** All values. The rules of NetworkConfig check `networkConfig`. */
 export const valuesShape: Shape = object<ValuesFile>({
+  role: oneOf('Primary', 'Secondary'),
   image: object<Part<'image'>>(
     {
       repository: text,
@@ -126,7 +127,7 @@ export function valuesSchema(schemas: readonly KindSchema[]): string {
 }
 
 /** Spellings that the templates take for the same as an allowed word. */
-const spellings: Readonly<Record<string, string>> = { Kernel: 'kernel' };
+const spellings: Readonly<Record<string, string>> = { Kernel: 'kernel', Primary: 'primary', Secondary: 'secondary' };
 
 /** A shape as JSON Schema. Any field may be empty, and Helm's templates print a number in quotes as a number. */
 function forHelm(shape: Shape, isField = false): Fields {

@@ -28,10 +28,15 @@ import {
 } from '../../src/kube/index.ts';
 import type { DaemonSetObject, PodObject } from '../../src/kube/objects.ts';
 import type { Log } from '../../src/log.ts';
+import { ownSliceSelector } from '../../src/model/kubernetes/kubernetes.ts';
+import { roleHas, roleIn } from '../../src/model/role.ts';
+import { sources } from '../../src/model/sources.ts';
 import { currentEpoch } from '../../src/northbound/epoch.ts';
+import { some } from '../../src/preview/words.ts';
 import { type DatabaseAccess, type DatabaseFlags, databaseAccess } from '../controller/databases/database-access.ts';
 import { componentLabel } from '../install/programs.ts';
 import { removalName } from '../install/removal.ts';
+import { roleGuardName, roleGuardTypes } from '../install/role-guard.ts';
 import { clusterId } from '../process/cluster-identity.ts';
 import { northboundClient, removeFromDatabases } from './databases.ts';
 import { removeNodeConditions } from './node-conditions.ts';
@@ -46,6 +51,8 @@ export interface ClusterRemovalOptions {
   readonly installation?: string | undefined;
   /** Milliseconds to wait for nodes; those that are not clean by then are named in the log, and left. */
   readonly nodesDeadlineMs: number;
+  /** Gets a sentence about each thing that could not be removed. */
+  readonly onLeft?: (sentence: string) => void;
   readonly log: Log;
 }
 
@@ -59,6 +66,7 @@ export async function removeFromCluster(options: ClusterRemovalOptions, signal: 
   const { connection, log } = options;
   const client = new KubeClient(connection, { fieldManager: 'subnetes-uninstall' });
   try {
+    await cleanersHaveStarted(client, log, signal);
     await removeProgram(client, deployments, 'controller', log, signal);
     await removeProgram(client, daemonSets, 'agent', log, signal);
     await nodesAreClean(client, options, signal);
@@ -66,11 +74,55 @@ export async function removeFromCluster(options: ClusterRemovalOptions, signal: 
     await removeNodeConditions(client, log, signal);
     const access = await accessOf(client, options, signal);
     if (access) await cleanDatabases(client, access, options, signal);
-    else log.warn('the northbound database is not known, so its rows stay: name it with --northbound');
+    else {
+      log.warn('the northbound database is not known, so its rows stay: name it with --northbound');
+      options.onLeft?.('no NetworkConfig names the OVN databases, so they were not cleaned');
+    }
     for (const type of order) await removeObjects(client, type, log, signal);
+    await removeLeftovers(client, log, signal);
     log.info('done: now delete the objects of uninstall.yaml and install.yaml');
   } finally {
     client.close();
+  }
+}
+
+/** How long the agents outlive the confirmation if a node's cleaner does not start. */
+const CLEANERS_DEADLINE_MS = 60_000;
+
+/** While a node has the drop-in file but no agent, pods of namespaces with attachments can't start. A cleaner removes that file as soon as it starts. */
+async function cleanersHaveStarted(client: KubeClient, log: Log, signal: AbortSignal): Promise<void> {
+  const config = await unlessGone(
+    client.get<KubeObject & Pick<NetworkConfig, 'spec'>>(kinds.NetworkConfig, { name: defaultName }, { signal }),
+  );
+  if (!roleHas(roleIn(config?.spec), 'dropIn')) return;
+  const isAgent = ({ metadata }: PodObject): boolean => metadata.labels?.[componentLabel] === 'agent';
+  const haveStarted = (all: readonly PodObject[]): boolean => {
+    const cleaners = all.filter((pod) => !isAgent(pod) && pod.status?.containerStatuses?.[0]?.started);
+    const nodes = new Set(cleaners.map(({ spec }) => spec.nodeName));
+    return all.filter(isAgent).every(({ spec }) => nodes.has(spec.nodeName));
+  };
+  const selection = { namespace: systemNamespace, labelSelector: `${componentLabel} in (agent,${removalName})` };
+  const deadline = AbortSignal.timeout(CLEANERS_DEADLINE_MS);
+  await until<PodObject>(client, pods, selection, haveStarted, anySignal(signal, deadline)).catch((error: unknown) => {
+    if (signal.aborted || !deadline.aborted) throw error;
+    log.warn(
+      'the cleaning of some nodes has not started: until it does, pods of namespaces with attachments wait there',
+    );
+  });
+}
+
+/** Deletes what neither Kubernetes nor the tool that installed Subnetes would delete. After this, Subnetes can be installed in either role. */
+async function removeLeftovers(client: KubeClient, log: Log, signal: AbortSignal): Promise<void> {
+  try {
+    const slices = sources.EndpointSlice.type;
+    for (const { metadata } of (await client.list<KubeObject>(slices, { labelSelector: ownSliceSelector, signal }))
+      .items)
+      await unlessGone(client.delete(slices, metadata, { signal }));
+    for (const type of Object.values(roleGuardTypes))
+      await unlessGone(client.delete(type, { name: roleGuardName }, { signal }));
+  } catch (error) {
+    if (!(error instanceof KubeError && error.status === 403)) throw error;
+    log.warn('EndpointSlices may stay, because uninstall.yaml is of an earlier release', { labels: ownSliceSelector });
   }
 }
 
@@ -91,7 +143,7 @@ async function removeProgram(
 /** Waits until the DaemonSet that cleans the nodes has finished, if it exists. */
 async function nodesAreClean(
   client: KubeClient,
-  { nodesDeadlineMs, log }: ClusterRemovalOptions,
+  { nodesDeadlineMs, onLeft, log }: ClusterRemovalOptions,
   signal: AbortSignal,
 ): Promise<void> {
   const deadline = AbortSignal.timeout(nodesDeadlineMs);
@@ -109,6 +161,12 @@ async function nodesAreClean(
     const { items } = await client.list<PodObject>(pods, { namespace: systemNamespace, labelSelector, signal });
     const nodes = items.filter((pod) => !isReady(pod)).map(({ spec }) => spec.nodeName);
     log.warn('some nodes could not be cleaned in time and stay as they are: see the logs of their pods', { nodes });
+    onLeft?.(
+      `these nodes were not cleaned in time: ${some(
+        nodes.map((name) => name ?? 'a node without a pod'),
+        20,
+      )}`,
+    );
   }
 }
 
@@ -155,7 +213,9 @@ async function cleanDatabases(
   try {
     // A controller outside the cluster may still run. This waits until its lease is over; after that the database refuses its writes.
     const { transitions: epoch } = await election.acquire(signal);
-    await removeFromDatabases(database, { access, installation, epoch, chassis, log }, signal);
+    const left = await removeFromDatabases(database, { access, installation, epoch, chassis, log }, signal);
+    if (left.length > 0)
+      options.onLeft?.(`rows of ${some(left)} stay in the northbound database, because another client uses them`);
   } finally {
     await election.release();
     await database.stop();

@@ -1,4 +1,5 @@
 /** The program that removes Subnetes: `node` cleans its own node, `cluster` everything else (operator/install/removal.ts). */
+import { appendFileSync, existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import packageFile from '../../package.json' with { type: 'json' };
 import { loadConnection } from '../../src/kube/index.ts';
@@ -105,6 +106,12 @@ async function tlsMaterial() {
   return { ca: caPem!, cert: certPem!, key: keyPem! };
 }
 
+/** The kubelet copies this file into the pod's status, where `subnetes uninstall` reads it. */
+function reportLeft(sentence: string): void {
+  const file = '/dev/termination-log';
+  if (existsSync(file)) appendFileSync(file, `${sentence}\n`);
+}
+
 async function cleanCluster(): Promise<void> {
   await confirmed();
   await removeFromCluster(
@@ -118,6 +125,7 @@ async function cleanCluster(): Promise<void> {
       },
       installation: values.installation,
       nodesDeadlineMs: Number(values['nodes-deadline-seconds']) * 1000,
+      onLeft: reportLeft,
       log,
     },
     stopping.signal,

@@ -1,5 +1,4 @@
 /** The fields by which objects ask for a feature that only one role has. The controller's conditions and `subnetes lint` both read this table. */
-import { systemNamespace } from '../api/index.ts';
 import type { World } from '../store/store.ts';
 import { mainInterface } from './addressing/pod-ip.ts';
 import type { Inputs } from './facts.ts';
@@ -86,12 +85,11 @@ const uses: { readonly [Kind in keyof Inputs]?: readonly FeatureUse<Inputs[Kind]
       isUsed: ({ spec }) => spec.interface === mainInterface,
     },
     {
-      // The pods of these namespaces must be able to start while the agent is down.
+      // The cluster's own pods must be able to start while the agent is down. Those of Subnetes use the node's network.
       feature: 'systemAttachments',
       field: 'spec.provision',
-      subject: 'provision: WithPod in a system namespace',
-      isUsed: ({ meta, spec }) =>
-        spec.provision !== 'OnRequest' && (meta.namespace === 'kube-system' || meta.namespace === systemNamespace),
+      subject: 'provision: WithPod in kube-system',
+      isUsed: ({ meta, spec }) => meta.namespace === 'kube-system' && spec.provision !== 'OnRequest',
     },
   ],
   SecurityGroup: [

@@ -41,13 +41,14 @@ export const fromGoModule =
   };
 
 /** The read-only source folder of a compiled project, for its CRDs and manifests. */
-export async function moduleSources(project: string): Promise<string> {
-  const options = { cwd: moduleFolder, env: { GOFLAGS: '' }, timeout: 600_000 };
+export async function moduleSources(project: string, folder = moduleFolder): Promise<string> {
+  const options = { cwd: folder, env: { GOFLAGS: '' }, timeout: 600_000 };
   const { stdout } = await run('go', ['mod', 'download', '-json', project], options);
   return (JSON.parse(stdout) as { readonly Dir: string }).Dir;
 }
 
-async function pinnedVersion(folder: string, project: string): Promise<string> {
+/** The version of a project that the Go module in a folder requires. */
+export async function pinnedVersion(folder: string, project: string): Promise<string> {
   for (const line of (await readFile(join(folder, 'go.mod'), 'utf8')).split('\n')) {
     const [path, version] = line
       .trim()

@@ -18,6 +18,9 @@ data:
 {{- $spec = merge $spec (dict "database" (dict "tlsSecret" "ovn")) }}
 {{- end }}
 {{- if $spec }}
+{{- if (eq (.Values.role | default (.Values.networkConfig | default dict).role | toString | title) "Secondary") }}
+{{- $_ := set $spec "role" "Secondary" }}
+{{- end }}
 {{- $labels := dict "app.kubernetes.io/managed-by" "Helm" }}
 {{- $annotations := dict "meta.helm.sh/release-name" .Release.Name "meta.helm.sh/release-namespace" .Release.Namespace "helm.sh/resource-policy" "keep" }}
 {{- $metadata := dict "name" "default" "labels" $labels "annotations" $annotations }}

@@ -12,7 +12,8 @@
 {{- fail "ovn.image does not have the tag of a release, so ovn.version cannot choose its variant: leave ovn.version out" }}
 {{- end }}
 {{- $ovnImage = printf "%s-%v" (regexReplaceAll "-[0-9]{2}[.][0-9]{2}$" $ovnImage "") .Values.ovn.version | trimSuffix "-25.03" }}
-{{- else if regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(@|$)" $ovnImage }}
+{{- end }}
+{{- if regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(@|$)" $ovnImage }}
 {{- with (lookup "apps/v1" "DaemonSet" "subnetes-system" "ovn-central").spec }}
 {{- with (first .template.spec.containers).image | regexFind ":[0-9]+[.][0-9]+[.][0-9]+-[0-9]{2}[.][0-9]{2}" | splitList "-" | last }}
 {{- fail (printf "this cluster has OVN %s, whose databases do not go back to 25.03: set ovn.version to %s" . .) }}

@@ -16,6 +16,8 @@ import type { RoutedInterface } from './interface-routes.ts';
 const table = String(interfaceTables.first - 1);
 /** Behind the rule for the pod's own addresses: a sidecar redirects packets from eth0's address to the loopback interface. */
 const priority = '2001';
+/** Higher than the kernel's default metric of either family. */
+const FALLBACK_METRIC = 4096;
 
 /**
  * Must be called before the interface gets its routes.
@@ -65,10 +67,14 @@ function clusterCommands(
   const kept = parseCidrs(routes.flatMap(({ dst = 'default' }) => (dst === 'default' ? [] : asNetwork(dst))));
   // A Vpc may use the nodes' range. Only a default route, which some write as two halves, says nothing about single hosts.
   const inVpc = [...connected, ...taken.filter(({ prefix }) => prefix > 1)];
+  // Our default route replaces that of eth0, and disappears with its interface when Subnetes is uninstalled.
+  const losesDefault = taken.some((range) => range.family === family && range.prefix === 0);
+  const fallback = losesDefault ? [routeLike({ ...usual, metric: FALLBACK_METRIC }, 'default')] : [];
   return parseCidrs(destinations)
     .filter((each) => each.family === family && taken.some((range) => covers(range, each)))
     .filter((each) => ![...kept, ...(each.first === each.last ? inVpc : [])].some((range) => covers(range, each)))
-    .map((each) => routeLike(usual, formatCidr(each)));
+    .map((each) => routeLike(usual, formatCidr(each)))
+    .concat(fallback);
 }
 
 /** Cilium sets the MTU of its tunnels on the default route. */

@@ -34,6 +34,8 @@ export interface TemporaryPod {
   readonly hostNetwork?: true;
   /** Folders of the node that it changes, as root. They have the same paths in the pod. */
   readonly folders?: readonly string[];
+  /** Where it has the node's root folder, which it reads as root. */
+  readonly nodeRoot?: string;
   readonly readyAt?: { readonly path: string; readonly port: number };
 }
 
@@ -86,7 +88,11 @@ export function podObject(pod: TemporaryPod): Manifest {
     capabilities: { drop: ['ALL'] },
     seccompProfile: { type: 'RuntimeDefault' },
   };
-  const { readyAt, folders } = pod;
+  const { readyAt, nodeRoot } = pod;
+  const folders =
+    nodeRoot === undefined
+      ? pod.folders?.map((path) => ({ path, mount: { mountPath: path } }))
+      : [{ path: '/', mount: { mountPath: nodeRoot, readOnly: true } }];
   const asRoot =
     pod.sniffs === true
       ? { runAsUser: 0, capabilities: { add: ['NET_RAW'] } }
@@ -110,7 +116,7 @@ export function podObject(pod: TemporaryPod): Manifest {
       enableServiceLinks: false,
       tolerations: [{ operator: 'Exists' }],
       imagePullSecrets: pod.imagePullSecrets,
-      volumes: folders?.map((path, index) => ({
+      volumes: folders?.map(({ path }, index) => ({
         name: `folder-${index}`,
         hostPath: { path, type: 'DirectoryOrCreate' },
       })),
@@ -124,7 +130,7 @@ export function podObject(pod: TemporaryPod): Manifest {
           command: ['node', '--input-type=module', '-e', pod.script, '--', ...pod.args],
           env: [{ name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }],
           securityContext: asRoot ?? unprivileged,
-          volumeMounts: folders?.map((mountPath, index) => ({ name: `folder-${index}`, mountPath })),
+          volumeMounts: folders?.map(({ mount }, index) => ({ name: `folder-${index}`, ...mount })),
           resources: { requests: { cpu: '10m', memory: '50Mi' } },
           ...(readyAt ? { readinessProbe: { httpGet: readyAt, periodSeconds: 1, timeoutSeconds: 3 } } : {}),
         },

@@ -15,8 +15,8 @@ export const configurationKey = 'net-conf.json';
 
 const usualPrefix = 'flannel.alpha.coreos.com';
 
-/** A flag of flanneld, which it also reads from its environment. A flag without a value is `true`. */
-function flagOf({ spec }: DaemonSetObject, name: string): string | undefined {
+/** A flag of a DaemonSet's program; flanneld also reads its flags from its environment. A flag without a value is `true`. */
+export function flagOf({ spec }: DaemonSetObject, name: string): string | undefined {
   const containers = spec.template.spec.containers;
   const words = containers
     .flatMap(({ command = [], args = [] }) => [...command, ...args])
@@ -29,7 +29,7 @@ function flagOf({ spec }: DaemonSetObject, name: string): string | undefined {
 }
 
 /** A member of an object. Go reads JSON without regard to the case of names. */
-const member = (object: unknown, name: string): unknown =>
+export const member = (object: unknown, name: string): unknown =>
   Object.entries(object ?? {}).findLast(([key]) => key.toLowerCase() === name.toLowerCase())?.[1];
 
 /**
@@ -68,7 +68,7 @@ export function flannelNetwork(set: DaemonSetObject, text: string, place: string
   return { cidr, vni: Number(member(backend, 'VNI') ?? 1), port: Number(member(backend, 'Port') || 8472) };
 }
 
-function parsed(text: string, where: string): unknown {
+export function parsed(text: string, where: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {

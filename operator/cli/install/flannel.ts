@@ -95,13 +95,23 @@ export async function planBesideFlannel(api: Api, facts: ClusterFacts, given: In
   };
 }
 
-async function readNetwork(api: Api, set: DaemonSetObject): Promise<FlannelNetwork> {
+/** Flannel's configuration, and the name of the ConfigMap that has it; `undefined` if the DaemonSet mounts none. */
+export async function flannelConfiguration(
+  api: Pick<Api, 'find'>,
+  set: DaemonSetObject,
+): Promise<{ readonly text: string; readonly place: string } | undefined> {
   const { namespace } = set.metadata;
   for (const { configMap } of set.spec.template.spec.volumes ?? []) {
     const map = configMap?.name ? await api.find(configMaps, configMap.name, namespace) : undefined;
     const text = (map?.data as Readonly<Record<string, string>> | undefined)?.[configurationKey];
-    if (text !== undefined) return flannelNetwork(set, text, `${namespace}/${configMap?.name}`);
+    if (text !== undefined) return { text, place: `${namespace}/${configMap?.name}` };
   }
+  return undefined;
+}
+
+async function readNetwork(api: Api, set: DaemonSetObject): Promise<FlannelNetwork> {
+  const found = await flannelConfiguration(api, set);
+  if (found !== undefined) return flannelNetwork(set, found.text, found.place);
   throw new UsageError(
     `DaemonSet ${nameOfSet(set)} mounts no ConfigMap with ${configurationKey}, so Flannel's network is unknown: keep its configuration there, as Flannel's own manifest does`,
   );

@@ -10,7 +10,7 @@ import { installationLabels, type Manifest, toYaml } from '../../install/manifes
 import { installation } from '../../install/objects.ts';
 import { bundledDatabase } from '../../install/ovn.ts';
 import { apiServerConfigMap, componentLabel } from '../../install/programs.ts';
-import { type InstallSettings, isBundled, splitHostPort } from '../../install/settings.ts';
+import { type InstallSettings, installs, isBundled, roleOfSettings, splitHostPort } from '../../install/settings.ts';
 import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
 import { databaseSchema } from '../cluster/bundled-databases.ts';
@@ -45,7 +45,11 @@ import { type Finding, kubernetesVersion, preflight, settingsFindings } from './
 import { prometheusFindings, withPrometheusLabels } from './prometheus.ts';
 import { readyNodes } from './ready-nodes.ts';
 import { refuseWrongResources } from './resources.ts';
+import { installedRole, refuseForRole, refuseUnknownRanges, withRole } from './role.ts';
 import { Rollouts } from './rollouts.ts';
+import { testAttachedPods } from './secondary/attachment-test.ts';
+import { planBesideNeighbour } from './secondary/neighbour.ts';
+import { surveyNodes } from './secondary/survey.ts';
 import { deleteUninstallation } from './uninstallation-objects.ts';
 import { merged, refuseWrongLease, settingsOfFile, settingsOfFlags, type ValueFlags } from './values.ts';
 
@@ -66,20 +70,23 @@ export interface InstallFlags extends ClusterFlags, ValueFlags, OvnFlags {
 export async function install(flags: InstallFlags, signal: AbortSignal): Promise<void> {
   const files = await Promise.all((flags.values ?? []).map(settingsOfFile));
   const certificates = flags.tlsCa === undefined ? {} : { networkConfig: { database: { tlsSecret: 'ovn' } } };
-  const given = merged(certificates, ...files, settingsOfFlags(flags));
-  if (given.apiServer !== undefined) splitHostPort(given.apiServer);
+  const written = merged(certificates, ...files, settingsOfFlags(flags));
+  if (written.apiServer !== undefined) splitHostPort(written.apiServer);
   const connection = await connectionOf(flags).catch((error: unknown) => {
     if (flags.dryRun === true && flags.fromFlannel !== true && isCurable(error)) return undefined;
     throw error;
   });
   if (connection === undefined) {
     progress('warning', 'no cluster was asked: the objects hold only what the flags say');
+    const given = withRole(written, undefined);
     refuseWrongLease(given);
     refuseWrongResources(given);
     const asksForOvn = (flags.ovn ?? flags.ovnVersion ?? flags.databaseNodes ?? flags.databaseSelector) !== undefined;
     const ovn = asksForOvn ? chooseOvn(flags, given, undefined, undefined) : undefined;
     const database = { networkConfig: { database: bundledDatabase } };
     const settings = ovn === undefined ? given : { ...merged(given, database), ovn };
+    refuseForRole(settings, flags);
+    refuseUnknownRanges(settings);
     // These objects may be meant for an existing installation, so they have a newer OVN only on request.
     for (const { level, message } of [...datapathFindings([], settings), ...ovnReleaseFindings({}, settings)])
       progress(level, message);
@@ -90,9 +97,18 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     const supported = await supportedVersion(api);
     api.retries = new Retries(flags.timeout, signal);
     const found = await readCluster(api);
+    const role = await installedRole(api);
+    const given = withRole(written, role);
+    refuseForRole(given, flags);
+    const neighbour = installs(given, 'mainInterface') ? undefined : await planBesideNeighbour(api, found, given);
     const flannel = flags.fromFlannel === true ? await planBesideFlannel(api, found, given) : undefined;
     const facts = flannel?.facts ?? found;
-    const chosen = await completed(api, facts, merged(given, flannel?.settings ?? {}), flags);
+    const chosen = await completed(
+      api,
+      facts,
+      merged(neighbour?.settings ?? {}, given, flannel?.settings ?? {}),
+      flags,
+    );
     const settings = await withPrometheusLabels(api, chosen);
     refuseWrongLease(settings);
     refuseWrongResources(settings);
@@ -101,9 +117,8 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     const findings = [
       supported,
       ...(flannel?.findings ?? []),
-      ...preflight(facts, rangesOf(facts, settings)),
-      ...leftoverFindings(facts),
-      ...calicoFindings(facts),
+      ...preflight(facts, rangesOf(facts, settings), roleOfSettings(settings)),
+      ...(neighbour?.findings ?? [...leftoverFindings(facts), ...calicoFindings(facts)]),
       ...talosFindings(facts.nodes, rangesOf(facts, settings).joinCidrs),
       ...settingsFindings(facts, settings),
       ...placementFindings(facts.nodes, settings),
@@ -117,17 +132,28 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...(await databaseFindings(api, facts, settings, flags)),
     ];
     for (const { level, message } of findings.slice(1)) progress(level, message);
-    const wrong = findings.filter(({ level }) => level === 'error');
     if (flags.dryRun === true) return print(flags, await objects(fitted(settings, facts.nodes)));
-    if (wrong.length > 0 && flags.force !== true)
-      throw new UsageError(
-        `nothing was changed: ${wrong.length === 1 ? 'one check' : `${wrong.length} checks`} failed; --force installs all the same`,
-      );
-    if (flannel !== undefined) await confineFlannel(api, flannel, { seconds: flags.timeout, signal });
-    await apply(api, settings, { flags, findings, facts }, signal);
+    refuseFailures(findings, flags);
+    const patience = { seconds: flags.timeout, signal };
+    if (flannel !== undefined) await confineFlannel(api, flannel, patience);
+    const survey =
+      neighbour &&
+      (await surveyNodes(api, facts, { settings, installed: role && installed, force: flags.force }, patience));
+    for (const { level, message } of survey?.findings ?? []) progress(level, message);
+    findings.push(...(survey?.findings ?? []));
+    refuseFailures(findings, flags);
+    await apply(api, survey?.settings ?? settings, { flags, findings, facts }, signal);
   } finally {
     api.close();
   }
+}
+
+function refuseFailures(findings: readonly Finding[], { force }: InstallFlags): void {
+  const wrong = findings.filter(({ level }) => level === 'error');
+  if (wrong.length > 0 && force !== true)
+    throw new UsageError(
+      `nothing was changed: ${wrong.length === 1 ? 'one check' : `${wrong.length} checks`} failed; --force installs all the same`,
+    );
 }
 
 /** What is known before anything is applied. */
@@ -176,7 +202,8 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     );
     return apply(api, merged(settings, { cni: { binDir: outcome.pluginFolder } }), plan, signal);
   }
-  const routes = await leftoverRoutes(api, rangesOf(facts, settings).podCidrs);
+  const ownsNetwork = installs(settings, 'mainInterface');
+  const routes = ownsNetwork ? await leftoverRoutes(api, rangesOf(facts, settings).podCidrs) : undefined;
   if (routes !== undefined) progress('warning', routes);
   if (awaitsFirstNode)
     progress(
@@ -184,7 +211,7 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
       'Subnetes starts when the first node joins: run the same command again then, to test the network',
     );
   const tested = outcome.ready.length > 0 && flags.skipPodTest !== true;
-  if (tested) await testPods(api, outcome.ready, settings, patience);
+  if (tested) await (ownsNetwork ? testPods : testAttachedPods)(api, outcome.ready, settings, patience);
   // Also of the nodes on which no test pod ran.
   const problem = await reportedProblem(
     api,
@@ -203,6 +230,9 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
   };
   const idle = `Subnetes ${packageFile.version} is installed, and runs on no node yet. What next:
   subnetes move                   # which node moves from Flannel first`;
+  const firstNetwork = installs(settings, 'defaultNetwork')
+    ? 'kubectl get vpcs,vsub           # the network "default", from which pods get their addresses'
+    : 'kubectl explain networkattachment.spec   # how pods get an interface in a Subnet';
   result(
     flags.output,
     data,
@@ -211,7 +241,7 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
       : `
 Subnetes ${packageFile.version} ${tested ? 'runs' : 'is installed; no pod has tested it'}. What next:
   subnetes status                 # programs, databases, and objects that are not Ready
-  kubectl get vpcs,vsub           # the network "default", from which pods get their addresses
+  ${firstNetwork}
   kubectl explain subnet.spec --api-version=subnetes.io/v1alpha1`.trim(),
   );
 }
@@ -262,8 +292,9 @@ async function completed(
   const ovn = chooseOvn({ ...selection, ...flags }, versioned, facts.nodes, facts.networkConfig);
   const database = facts.networkConfig ? {} : { networkConfig: { database: bundledDatabase } };
   const settings = ovn === undefined ? all : { ...merged(all, database), ovn };
-  const apiServer =
-    settings.apiServer ?? (host && port ? hostPort(host, port) : apiServerOf(facts, api.server, distribution));
+  // Where another program serves Services, the ClusterIP works, and leads to all API servers.
+  const direct = installs(settings, 'serviceProxy') ? apiServerOf(facts, api.server, distribution) : undefined;
+  const apiServer = settings.apiServer ?? (host && port ? hostPort(host, port) : direct);
   const complete = merged(settings, apiServer === undefined ? {} : { apiServer });
   if (apiServer !== undefined) progress('ok', `nodes reach the API server at ${apiServer}`);
   // The object is the truth about the network: what a person changed in it stays, but for what is given now.

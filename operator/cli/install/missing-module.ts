@@ -20,7 +20,7 @@ export function missingModule(pods: readonly PodState[], firstSeen: Map<string, 
       return {
         gravity: 'final',
         message: `the kernel of node ${spec.nodeName} cannot load the module openvswitch`,
-        cure: 'Install the module (on Ubuntu: linux-modules-extra) and run the command again. For a trial without it, add --datapath userspace; with --dry-run you can read its warnings first',
+        cure: 'Install the module (on Ubuntu: linux-modules-extra) and run the command again. For a trial without it, and without --secondary, add --datapath userspace; with --dry-run you can read its warnings first',
       };
     }
   return undefined;

@@ -1,6 +1,9 @@
 /** The checks before an installation: each says one thing about the cluster, and what to do when it is in the way. Pure. */
+
+import { type Role, roleHas } from '../../../src/model/role.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { type Cidr, overlaps, parseCidr } from '../../../src/net/cidr.ts';
+import { openVSwitchPlugins, otherPlugins } from '../../install/other-plugins.ts';
 import { controllerSettings, nodePaths } from '../../install/programs.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import type { ClusterFacts, NodeObject } from '../cluster/cluster-facts.ts';
@@ -26,6 +29,8 @@ export interface Finding {
     | 'encryption'
     | 'cni-folders'
     | 'other-network'
+    | 'runtime'
+    | 'ports'
     | 'flannel'
     | 'kube-proxy'
     | 'ranges'
@@ -42,31 +47,15 @@ export interface PlannedNetwork {
   readonly joinCidrs: readonly string[];
 }
 
-/** DaemonSets of other network plugins, by their names. */
-const otherPlugins: Readonly<Record<string, string>> = {
-  'calico-node': 'Calico',
-  canal: 'Canal',
-  'rke2-canal': 'Canal',
-  cilium: 'Cilium',
-  'kube-flannel-ds': 'Flannel',
-  'kube-flannel': 'Flannel',
-  'kube-ovn-cni': 'Kube-OVN',
-  'ovnkube-node': 'OVN-Kubernetes',
-  'weave-net': 'Weave Net',
-  'aws-node': 'Amazon VPC CNI',
-  'antrea-agent': 'Antrea',
-  kindnet: 'kindnet',
-  'kube-router': 'kube-router',
-  'azure-cni-networkmonitor': 'Azure CNI',
-};
-
 export const flannelNames = Object.keys(otherPlugins).filter((name) => otherPlugins[name] === 'Flannel');
 
 const offerToMove = 'give --from-flannel, and move the nodes one by one while the cluster runs';
 
-const ok = (check: Finding['check'], message: string): Finding => ({ check, level: 'ok', message });
-const warning = (check: Finding['check'], message: string): Finding => ({ check, level: 'warning', message });
-const error = (check: Finding['check'], message: string): Finding => ({ check, level: 'error', message });
+const offerToKeep = '. To keep that plugin and add Vpcs beside it, give --secondary';
+
+export const ok = (check: Finding['check'], message: string): Finding => ({ check, level: 'ok', message });
+export const warning = (check: Finding['check'], message: string): Finding => ({ check, level: 'warning', message });
+export const error = (check: Finding['check'], message: string): Finding => ({ check, level: 'error', message });
 
 /** Whether the version can run Subnetes; checked before anything else is read. */
 export function kubernetesVersion(version: string): Finding {
@@ -82,8 +71,13 @@ export function kubernetesVersion(version: string): Finding {
 }
 
 /** All other checks. */
-export function preflight(facts: ClusterFacts, planned: PlannedNetwork): readonly Finding[] {
-  return [...nodeFindings(facts.nodes), ...networkFindings(facts), ...rangeFindings(facts, planned)];
+export function preflight(facts: ClusterFacts, planned: PlannedNetwork, role: Role = 'Primary'): readonly Finding[] {
+  const ownsNetwork = roleHas(role, 'mainInterface');
+  return [
+    ...nodeFindings(facts.nodes),
+    ...(ownsNetwork ? networkFindings(facts) : []),
+    ...rangeFindings(facts, planned, ownsNetwork),
+  ];
 }
 
 /** What is known of encryption before an agent has tried it. */
@@ -182,7 +176,7 @@ function networkFindings(facts: ClusterFacts): readonly Finding[] {
     findings.push(
       error(
         'other-network',
-        `${otherPlugins[name(set)]} (DaemonSet ${set}) already gives the pods their network, and a node uses one network plugin: ${flannelNames.includes(name(set)) ? offerToMove : (withoutPlugin ?? 'remove it first, or use another cluster')}`,
+        `${otherPlugins[name(set)]} (DaemonSet ${set}) already gives the pods their network, and a node uses one network plugin: ${flannelNames.includes(name(set)) ? offerToMove : (withoutPlugin ?? 'remove it first, or use another cluster')}${openVSwitchPlugins.includes(name(set)) ? '' : offerToKeep}`,
       ),
     );
   const ready = nodes.filter((node) => isOwn(node) && isReady(node));
@@ -191,7 +185,7 @@ function networkFindings(facts: ClusterFacts): readonly Finding[] {
     findings.push(
       error(
         'other-network',
-        `node ${ready[0]?.metadata.name} is Ready before Subnetes is installed, so it has another network plugin: ${withoutPlugin ?? "remove that and its file in the node's CNI configuration folder first"}`,
+        `node ${ready[0]?.metadata.name} is Ready before Subnetes is installed, so it has another network plugin: ${withoutPlugin ?? "remove that and its file in the node's CNI configuration folder first"}${offerToKeep}`,
       ),
     );
   if (findings.length === 0)
@@ -213,7 +207,11 @@ function networkFindings(facts: ClusterFacts): readonly Finding[] {
   return [...findings, ...builtIn.map((message) => warning('kube-proxy', message))];
 }
 
-function rangeFindings({ nodes, serviceCidrs }: ClusterFacts, planned: PlannedNetwork): readonly Finding[] {
+function rangeFindings(
+  { nodes, serviceCidrs }: ClusterFacts,
+  planned: PlannedNetwork,
+  ownsNetwork: boolean,
+): readonly Finding[] {
   const findings: Finding[] = [];
   const ranges: { readonly what: string; readonly cidr: Cidr; readonly text: string }[] = [];
   for (const [what, texts] of [
@@ -235,6 +233,8 @@ function rangeFindings({ nodes, serviceCidrs }: ClusterFacts, planned: PlannedNe
         findings.push(
           error('ranges', `${one.text} of ${one.what} overlaps ${other.text} of ${other.what}: choose another range`),
         );
+    // The plugins of clouds give pods addresses of the nodes' network.
+    if (one.what === 'the pods' && !ownsNetwork) continue;
     for (const { metadata, status } of nodes)
       for (const { type, address: text } of status?.addresses ?? []) {
         const address = parseAddress(text);

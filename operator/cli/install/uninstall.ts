@@ -10,7 +10,7 @@ import { attachmentDefinitions } from '../../../src/model/kubernetes/multus.ts';
 import type { Manifest } from '../../install/manifest.ts';
 import { installation } from '../../install/objects.ts';
 import { confirmationAnnotation, confirmationValue, removal } from '../../install/removal.ts';
-import { type InstallSettings, isBundled } from '../../install/settings.ts';
+import { type InstallSettings, installs, isBundled } from '../../install/settings.ts';
 import { Api, resourceOf, unlessMissing } from '../cluster/api.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
@@ -24,6 +24,10 @@ import { downNodes, forgetDeletedPods } from './down-nodes.ts';
 import { releaseFlannel } from './flannel.ts';
 import { settingsInForce } from './installed-settings.ts';
 import { removeBundledOvn } from './ovn-removal.ts';
+import { installedRole, withRole } from './role.ts';
+import { listAttachedPods } from './secondary/attached-pods.ts';
+import { deleteNamespace, namespaceObject } from './system-namespace.ts';
+import { leftByJob } from './uninstall-outcome.ts';
 import { merged, settingsOfFlags, type ValueFlags } from './values.ts';
 
 /** The flags of `subnetes uninstall`. */
@@ -43,7 +47,8 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       return result(flags.output, { removed: false }, '');
     }
     api.retries = new Retries(flags.timeout, signal);
-    const settings = merged(await settingsInForce(api), settingsOfFlags(flags));
+    const settings = withRole(merged(await settingsInForce(api), settingsOfFlags(flags)), await installedRole(api));
+    const ownsNetwork = installs(settings, 'mainInterface');
     const all = await api.listAll<NodeObject>(nodes);
     const allAreForeign = all.length > 0 && !all.some(isOwn);
     const victims = allAreForeign
@@ -51,18 +56,22 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       : all.every(isOwn)
         ? 'every pod'
         : 'every pod that is not on a foreign node';
-    await confirm(api, flags, victims, signal);
+    await confirm(api, flags, ownsNetwork ? `${victims} loses its network` : await listAttachedPods(api), signal);
     await (allAreForeign ? removeOwnObjects(api, settings) : cleanUp(api, settings, flags.timeout * 1000, signal));
     await removeTheRest(api, settings, signal);
-    const hasFlannel = await releaseFlannel(api, { seconds: flags.timeout, signal });
+    const hasFlannel = ownsNetwork && (await releaseFlannel(api, { seconds: flags.timeout, signal }));
     const lost = hasFlannel
       ? 'Flannel runs on all nodes again. Restart those that ran Subnetes, so that their pods get its network.'
       : 'Pods that still run have no network: install a network plugin, then delete them.';
-    await warnOfMultus(api);
+    if (ownsNetwork) await warnOfMultus(api);
     // Last: a run that is interrupted before this still finds the installation.
     await deleteNamespace(api, signal);
     progress('ok', 'all objects are deleted');
-    result(flags.output, { removed: true }, `Subnetes is uninstalled.${allAreForeign ? '' : ` ${lost}`}`);
+    result(
+      flags.output,
+      { removed: true },
+      `Subnetes is uninstalled.${allAreForeign || !ownsNetwork ? '' : ` ${lost}`}`,
+    );
   } finally {
     api.close();
   }
@@ -79,14 +88,12 @@ async function warnOfMultus(api: Api): Promise<void> {
     );
 }
 
-const namespaceObject: Manifest = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: systemNamespace } };
-
-async function confirm(api: Api, { yes }: UninstallFlags, victims: string, signal: AbortSignal): Promise<void> {
+async function confirm(api: Api, { yes }: UninstallFlags, effect: string, signal: AbortSignal): Promise<void> {
   if (yes === true) return;
   const [vpcs, subnets, ips] = await Promise.all(
     [kinds.Vpc, kinds.Subnet, kinds.IP].map(async (type) => (await api.listAll(type)).length),
   );
-  const loss = `This deletes ${vpcs} Vpcs, ${subnets} Subnets and ${ips} IPs on ${api.server}, and ${victims} loses its network.`;
+  const loss = `This deletes ${vpcs} Vpcs, ${subnets} Subnets and ${ips} IPs on ${api.server}, and ${effect}.`;
   if (!process.stdin.isTTY) throw new UsageError(`${loss}\nNothing was changed: confirm with --yes`);
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
@@ -145,7 +152,9 @@ async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, s
     }
     await delay(2000, undefined, { signal });
   }
-  progress('ok', 'nodes and databases are clean');
+  const left = await leftByJob(api);
+  for (const sentence of left) progress('warning', sentence);
+  if (left.length === 0) progress('ok', 'nodes and databases are clean');
 }
 
 /** In the place of the Job, if no node can run it. No controller runs then either. */
@@ -173,15 +182,6 @@ async function removeTheRest(api: Api, settings: InstallSettings, signal: AbortS
   }
   const objects = [...removal(settings), ...installation(await kindSchemas(), settings)];
   await deleteAll(api, objects.filter(({ kind }) => kind !== 'Namespace').reverse(), signal);
-}
-
-/** A namespace goes only after its last pod. */
-async function deleteNamespace(api: Api, signal: AbortSignal): Promise<void> {
-  await api.remove(resourceOf(namespaceObject), namespaceObject.metadata, { propagationPolicy: 'Background' });
-  while ((await api.find(resourceOf(namespaceObject), systemNamespace)) !== undefined) {
-    await forgetDeletedPods(api, await downNodes(api));
-    await delay(1000, undefined, { signal });
-  }
 }
 
 /** Deletes objects and waits until they are gone. */

@@ -22,6 +22,7 @@ import { UsageError } from '../errors.ts';
 
 /** The flags of `subnetes install` that are values. */
 export interface ValueFlags {
+  readonly secondary?: boolean;
   readonly image?: string;
   readonly registry?: string;
   readonly imagePullSecret?: readonly string[];
@@ -66,6 +67,7 @@ export function settingsOfFlags(flags: ValueFlags): InstallSettings {
   const { northbound, southbound, tlsSecret, cniBinDir: binDir, cniConfDir: confDir } = flags;
   const encryption = flags.encryption === undefined ? undefined : flags.encryption ? 'Enabled' : 'Disabled';
   const settings = present({
+    role: flags.secondary ? 'Secondary' : undefined,
     image: image ?? (registry === undefined ? undefined : imageIn(registry)),
     imagePullSecrets: flags.imagePullSecret?.map((name) => ({ name })),
     apiServer,

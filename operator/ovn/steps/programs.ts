@@ -1,6 +1,8 @@
 /** What the steps share: the tools of the image, the sockets of the daemons, and waiting. */
+
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { readdir, readFile, readlink } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 
@@ -92,8 +94,22 @@ export const hasForeignSwitch = (): Promise<boolean> =>
     () => false,
   );
 
+/**
+ * Whether another ovs-vswitchd uses the kernel's datapath. That of Antrea has its sockets in another folder, so only its process shows it.
+ * The bundled ovs-vswitchd never starts before the file {@link booted} exists.
+ */
+async function hasForeignDaemon(): Promise<boolean> {
+  if (existsSync(booted) || !kernelForwards()) return false;
+  const networkOf = (pid: string): Promise<string> => readlink(`/proc/${pid}/ns/net`).catch(() => pid);
+  for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
+    const program = await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '');
+    if (program === 'ovs-vswitchd\n' && (await networkOf(pid)) === (await networkOf('self'))) return true;
+  }
+  return false;
+}
+
 export async function refuseForeignSwitch(): Promise<void> {
-  if (await hasForeignSwitch())
+  if ((await hasForeignSwitch()) || (await hasForeignDaemon()))
     throw new Error(
       'This node runs an Open vSwitch of its own, whose bridges the bundled one would delete. Stop and disable it, or install Subnetes with --northbound and --southbound to use it.',
     );

@@ -7,7 +7,17 @@ import { readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { StateFolder } from '../../process/state-folder.ts';
 import { areForeignDatabases } from '../state/unmarked.ts';
 import { nicBridge, returnNic } from './nic.ts';
-import { answers, bootFolder, controls, hasForeignSwitch, kernelForwards, run, succeeds, until } from './programs.ts';
+import {
+  answers,
+  booted,
+  bootFolder,
+  controls,
+  hasForeignSwitch,
+  kernelForwards,
+  run,
+  succeeds,
+  until,
+} from './programs.ts';
 
 export async function removeAll(): Promise<void> {
   if (await hasForeignSwitch()) console.log("the node's own Open vSwitch stays");
@@ -48,7 +58,8 @@ async function removeSwitch(): Promise<void> {
   for (const control of [...Object.values(controls), ...central]) await until(async () => !(await answers(control)));
   // If ovs-vswitchd was killed with its guard, the node's addresses are still on the bridge that is deleted next.
   await returnNic();
-  await removeDatapaths();
+  // If the bundled Open vSwitch has not run since the node booted, a datapath belongs to another program.
+  if (existsSync(booted)) await removeDatapaths();
   await removeIn('/run/openvswitch', /^(db\.sock|ovsdb-server\.ctl|ovs-vswitchd\.ctl|br-.*\.(mgmt|snoop))$/);
   await removeIn('/run/ovn', /^ovn/);
 }

@@ -403,6 +403,7 @@ export function serviceFacts({ metadata, spec = {}, status }: ServiceObject): Se
 const managedBy = 'endpointslice.kubernetes.io/managed-by';
 const mirroringManager = 'endpointslicemirroring-controller.k8s.io';
 const sliceManager = 'controller.subnetes.io';
+export const ownSliceSelector = `${managedBy}=${sliceManager}`;
 
 /** The labels of an EndpointSlice that the controller writes for a Service. They are stored in clusters: never change them. */
 export const ownSliceLabels = (service: string): Readonly<Record<string, string>> => ({

@@ -1,5 +1,9 @@
 // The flags of kube-apiserver that depend on where it runs: alone on loopback, or in a cluster of real nodes.
+
 import { join } from 'node:path';
+import { wantsPrebuilt } from '../../../tools/kubernetes/prebuilt.ts';
+import { hostFolder } from '../guest/on-host.ts';
+import { rareProbesFlags } from '../guest/rare-probes.ts';
 
 /** Where the server of a cluster of real nodes runs. */
 export interface ServerPlace {
@@ -44,5 +48,6 @@ export function clusterFlags(cluster: ServerPlace, pki: string): readonly string
     ...['--requestheader-extra-headers-prefix=X-Remote-Extra-', '--enable-aggregator-routing=true'],
     ...[`--proxy-client-cert-file=${file('front-proxy.crt')}`, `--proxy-client-key-file=${file('front-proxy.key')}`],
     '--shutdown-delay-duration=0s',
+    ...(hostFolder && wantsPrebuilt() ? rareProbesFlags.map(({ name, value }) => `--${name}=${value}`) : []),
   ];
 }

@@ -1,5 +1,7 @@
 // A cluster of real nodes whose network is Flannel with kube-proxy, both as the DaemonSets that their makers ship.
+
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { flannelImage, flannelImageName, flannelPlugins } from '../../../tools/flannel/build.ts';
@@ -20,8 +22,14 @@ const installConfiguration = `cp -f ${flannelPlugins.map((name) => `/usr/lib/cni
 echo '{"name": "cbr0", "cniVersion": "1.0.0", "plugins": [{"type": "bridge", "hairpinMode": true, "isDefaultGateway": true, "mtu": 1450,
   "ipam": {"type": "host-local", "subnet": "10.244.'$((\${NODE_NAME#n} - 1))'.0/24", "routes": [{"dst": "${network}"}]}}]}' >/etc/cni/net.d/10-flannel.conflist`;
 
+/** flanneld refuses its iptables mode on a kernel without br_netfilter, such as that of the guests. */
+const firewallMode = existsSync('/proc/sys/net/bridge') ? {} : { EnableNFTables: true };
+
 /** Flannel and kube-proxy. @param server host and port of the API server */
-function flannelObjects(server: string): readonly object[] {
+export function networkObjects(
+  server: string,
+  nic = 'eth0',
+): Readonly<Record<'flannel' | 'kubeProxy', readonly object[]>> {
   const [host, port] = server.split(':');
   const env = [
     { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
@@ -55,14 +63,14 @@ function flannelObjects(server: string): readonly object[] {
     { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch'] },
     { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },
   ];
-  return [
+  const flannel = [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'kube-flannel' } },
     { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name: 'flannel' }, rules },
     {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'kube-flannel-cfg', namespace: 'kube-flannel' },
-      data: { 'net-conf.json': JSON.stringify({ Network: network, Backend: { Type: 'vxlan' } }) },
+      data: { 'net-conf.json': JSON.stringify({ Network: network, Backend: { Type: 'vxlan' }, ...firewallMode }) },
     },
     ...program('kube-flannel', 'kube-flannel-ds', 'flannel', {
       initContainers: [
@@ -80,7 +88,7 @@ function flannelObjects(server: string): readonly object[] {
         {
           ...common,
           name: 'kube-flannel',
-          command: ['flanneld', '--ip-masq', '--kube-subnet-mgr', '--iface=eth0'],
+          command: ['flanneld', '--ip-masq', '--kube-subnet-mgr', `--iface=${nic}`],
           volumeMounts: [
             { name: 'run', mountPath: '/run/flannel' },
             { name: 'configuration', mountPath: '/etc/kube-flannel' },
@@ -94,23 +102,43 @@ function flannelObjects(server: string): readonly object[] {
         { name: 'configuration', configMap: { name: 'kube-flannel-cfg' } },
       ],
     }),
-    ...program('kube-system', 'kube-proxy', 'system:node-proxier', {
-      nodeSelector: { 'kubernetes.io/os': 'linux' },
-      containers: [
-        {
-          ...common,
-          name: 'kube-proxy',
-          // The limits of conntrack belong to the whole machine.
-          command: [
-            'kube-proxy',
-            `--cluster-cidr=${network}`,
-            '--conntrack-max-per-core=0',
-            '--hostname-override=$(NODE_NAME)',
-          ],
-        },
-      ],
-    }),
   ];
+  const kubeProxy = program('kube-system', 'kube-proxy', 'system:node-proxier', {
+    nodeSelector: { 'kubernetes.io/os': 'linux' },
+    containers: [
+      {
+        ...common,
+        name: 'kube-proxy',
+        // The limits of conntrack belong to the whole machine.
+        command: [
+          'kube-proxy',
+          `--cluster-cidr=${network}`,
+          '--conntrack-max-per-core=0',
+          '--hostname-override=$(NODE_NAME)',
+        ],
+      },
+    ],
+  });
+  return { flannel, kubeProxy };
+}
+
+/** Does what kubeadm does before a network plugin is installed: gives each node its podCIDR, and starts kube-proxy. */
+export async function prepareForPlugin(cluster: Cluster): Promise<void> {
+  const { bed } = cluster;
+  await removePlugins(bed);
+  for (const { name } of bed.nodes) {
+    const spec = { podCIDR: rangeOf(name), podCIDRs: [rangeOf(name)] };
+    await cluster.kubectl('patch', `node/${name}`, '--type=merge', '-p', JSON.stringify({ spec }));
+  }
+  await cluster.apply(...networkObjects(new URL(bed.kube.underlayUrl).host).kubeProxy);
+}
+
+/** Installs Flannel and kube-proxy, and waits until the nodes take pods. @param nic the interface with the nodes' addresses */
+export async function installFlannel(cluster: Cluster, nic = 'eth0'): Promise<void> {
+  await prepareForPlugin(cluster);
+  await cluster.apply(...networkObjects(new URL(cluster.bed.kube.underlayUrl).host, nic).flannel);
+  await flannelRolledOut(cluster);
+  await cluster.kubectl('wait', '--for=condition=Ready', '--timeout=120s', 'node', '--all');
 }
 
 /** Brings the cluster up, and waits until its nodes take pods. */
@@ -122,19 +150,7 @@ export async function flannelCluster(nodes: number): Promise<Cluster> {
     preloaded: [flannelImage, ...bundledImages],
   });
   try {
-    const { bed } = cluster;
-    await removePlugins(bed);
-    for (const { name } of bed.nodes)
-      await cluster.kubectl(
-        'patch',
-        `node/${name}`,
-        '--type=merge',
-        '-p',
-        JSON.stringify({ spec: { podCIDR: rangeOf(name), podCIDRs: [rangeOf(name)] } }),
-      );
-    await cluster.apply(...flannelObjects(new URL(bed.kube.underlayUrl).host));
-    await flannelRolledOut(cluster);
-    await cluster.kubectl('wait', '--for=condition=Ready', '--timeout=120s', 'node', '--all');
+    await installFlannel(cluster);
     return cluster;
   } catch (error) {
     await cluster.down();

@@ -13,8 +13,11 @@ export interface Answer {
 export async function runSubnetes(kubeconfig: string, args: readonly string[]): Promise<Answer> {
   const env = { ...process.env, KUBECONFIG: kubeconfig };
   const answer = await new Promise<Answer>((resolve) => {
-    execFile(process.execPath, [distribution('cli/subnetes.js'), ...args], { env }, (error, stdout, stderr) =>
-      resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr }),
+    execFile(
+      process.execPath,
+      [distribution('cli/subnetes.js'), ...args],
+      { env, maxBuffer: Number.POSITIVE_INFINITY },
+      (error, stdout, stderr) => resolve({ code: error === null ? 0 : Number(error.code), stdout, stderr }),
     );
   });
   if (process.env.SHOW)

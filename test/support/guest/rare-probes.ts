@@ -1,4 +1,5 @@
 // In User-Mode Linux a probe that runs a command costs about a second. Those of a database node would leave no time for its control plane.
+import { wantsPrebuilt } from '../../../tools/kubernetes/prebuilt.ts';
 import type { Bed } from '../bed/bed.ts';
 
 const header = { apiVersion: 'admissionregistration.k8s.io/v1beta1', metadata: { name: 'rare-probes' } } as const;
@@ -32,8 +33,9 @@ export const rareProbes: readonly object[] = [
   { ...header, kind: 'MutatingAdmissionPolicyBinding', spec: { policyName: header.metadata.name } },
 ];
 
-/** Applies that policy to the API server of a bed, which serves it as v1. */
+/** Applies that policy to the API server of a bed. The pinned version serves it as v1. */
 export async function probeRarely({ kube }: Bed): Promise<void> {
-  const items = rareProbes.map((each) => ({ ...each, apiVersion: 'admissionregistration.k8s.io/v1' }));
+  const apiVersion = wantsPrebuilt() ? header.apiVersion : 'admissionregistration.k8s.io/v1';
+  const items = rareProbes.map((each) => ({ ...each, apiVersion }));
   await kube.kubectl(['apply', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
 }

@@ -1,6 +1,9 @@
 // Builds what only some test files need, before any test runs: beside a compiler, the clusters of other tests miss their deadlines.
+
 import { compiledCoredns } from '../../../tools/coredns/build.ts';
+import { flannelImage } from '../../../tools/flannel/build.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
+import { kubeRouterImage } from '../../../tools/kube-router/build.ts';
 import { neighbours } from '../../../tools/neighbours/index.ts';
 import { ovnImage } from '../../../tools/ovn-image.ts';
 import { productImage } from '../../../tools/product-image.ts';
@@ -10,11 +13,13 @@ import type { TestFile } from './schedule.ts';
 
 const needs = [
   { named: /\bhelmBinary\(/, build: helmBinary },
-  { named: /\b(?:productImage|bundledImages|asPods|demo\.ts)\b/, build: productImage },
+  { named: /\b(?:productImage|bundledImages|flannelCluster|asPods|demo\.ts)\b/, build: productImage },
   { named: /\bovnImage\b/, build: ovnImage },
-  { named: /\b(?:newOvnImage|bundledImages)\b/, build: newOvnImage },
+  { named: /\b(?:newOvnImage|bundledImages|flannelCluster)\b/, build: newOvnImage },
   { named: /\b(?:startSpeaker|BGPScene)\b/, build: speakerRoot },
   { named: /\bstartClusterSetDns\(/, build: compiledCoredns },
+  { named: /\b(?:flannelImage|flannelCluster)\b/, build: flannelImage },
+  { named: /\bkubeRouterImage\b/, build: kubeRouterImage },
   ...Object.entries(neighbours).map(([name, build]) => ({
     named: new RegExp(`\\bneighbourPrograms\\('${name}'`),
     build,

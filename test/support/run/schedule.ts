@@ -3,7 +3,15 @@
 import { dirname, join } from 'node:path/posix';
 import type { OvnVersion } from '../../../tools/ovn-root.ts';
 import type { GuestKind } from '../guest/guest-kind.ts';
-import { isEndToEnd, isInGate, needsRealNodes, runsAlone, runsOnEveryOvn, tierOf } from './tiers.ts';
+import {
+  isEndToEnd,
+  isInGate,
+  needsKernelDatapath,
+  needsRealNodes,
+  runsAlone,
+  runsOnEveryOvn,
+  tierOf,
+} from './tiers.ts';
 
 /** A test file as the schedule needs it. */
 export interface TestFile {
@@ -66,7 +74,7 @@ const usualSeconds = 5800;
 const needsServers = ({ path }: TestFile): boolean => tierOf(path) === 'servers';
 
 const isInGuest = ({ path }: TestFile, guests: ScheduleOptions['guests']): boolean =>
-  guests === 'all' || (guests !== undefined && tierOf(path) === 'kernel');
+  guests === 'all' || (guests !== undefined && needsKernelDatapath(path));
 
 /** The module whose cluster or server a file shares. */
 function sharedModule({ path, text }: TestFile): string | undefined {

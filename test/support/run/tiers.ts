@@ -24,6 +24,10 @@ export const needsRealNodes = (path: string): boolean =>
 export const testsNeighbour = (path: string): boolean =>
   tierOf(path) === 'neighbours' || path === 'test/kubernetes/helm-tenant.test.ts';
 
+/** Whether a file needs the kernel's datapath. */
+export const needsKernelDatapath = (path: string): boolean =>
+  tierOf(path) === 'kernel' || (tierOf(path) === 'neighbours' && isBelow(path, 'kernel'));
+
 /** Whether a file measures rates, and so needs the machine to itself. */
 export const runsAlone = (path: string): boolean => isBelow(path, 'alone');
 

@@ -120,6 +120,8 @@ describe('the Helm chart', function () {
       bgp: { resources: { requests: { cpu: '1' } } },
       dpdk: { resources: { requests: { cpu: '4' }, limits: { memory: '1Gi' } } },
     },
+    'the role Secondary': { role: 'Secondary', networkConfig, cni: { confDir: "/etc/it's" } },
+    'the role in the NetworkConfig': { networkConfig: { ...networkConfig, role: 'Secondary' } },
     'one controller': { controller: { replicas: 1 } },
     'no kinds': { crds: { enabled: false } },
   }))
@@ -287,6 +289,7 @@ describe('the Helm chart', function () {
       ]);
       assert.deepEqual(keys.match(/dedicated|gpu|unschedulable/g), ['dedicated']);
       await assert.rejects(helm('upgrade', ...common), /this cluster has OVN 26\.03.*set ovn\.version to 26\.03/);
+      await assert.rejects(helm('upgrade', ...common, '--set', 'ovn.version=25.03'), /this cluster has OVN 26\.03/);
     } finally {
       await api.stop();
     }

@@ -1,0 +1,149 @@
+/**
+ * The end of `subnetes install --secondary`: pods still start, and reach each other across nodes over an interface in a temporary Vpc. They run
+ * in the namespace of the programs, which has the Secrets for the image.
+ */
+import {
+  apiVersion,
+  defaultName,
+  kinds,
+  type NetworkConfig,
+  type NodeNetwork,
+  systemNamespace as namespace,
+} from '../../../../src/api/index.ts';
+import type { KubeObject } from '../../../../src/kube/index.ts';
+import type { Manifest } from '../../../install/manifest.ts';
+import type { InstallSettings } from '../../../install/settings.ts';
+import { type Outcome, ports } from '../../check/checks.ts';
+import { serviceAddresses } from '../../check/connectivity.ts';
+import { testInterface, testRanges } from '../../check/test-network.ts';
+import type { Api } from '../../cluster/api.ts';
+import type { NodeObject } from '../../cluster/cluster-facts.ts';
+import { nodeNames } from '../../cluster/node-states.ts';
+import { addressesIn, interfacesOf } from '../../cluster/pod-interfaces.ts';
+import { attachTemporarily } from '../../cluster/temporary-interface.ts';
+import { podObject, programImage, reached, temporaryLabel } from '../../cluster/temporary-pods.ts';
+import { type Patience, waitUntil } from '../../cluster/waiting.ts';
+import { embedded } from '../../embedded.ts';
+import { UsageError } from '../../errors.ts';
+import { progress } from '../../report.ts';
+import { reportedProblem } from '../own-conditions.ts';
+import { removeTestObjects, startPods, surroundings, testLabels } from '../pod-test.ts';
+import { pathsToTest, testNodes } from '../pod-test-paths.ts';
+
+/** Runs the test and removes what it made. @throws UsageError that names the first cause */
+export async function testAttachedPods(
+  api: Api,
+  ready: readonly NodeObject[],
+  settings: InstallSettings,
+  patience: Patience,
+): Promise<void> {
+  const capable = await nodesWithDropIn(api, ready, patience);
+  const others = ready.filter((node) => !capable.includes(node));
+  if (others.length > 0)
+    progress(
+      'warning',
+      `pods on ${nodeNames(others)} get interfaces only through Multus: "kubectl describe vnode" says why`,
+    );
+  const nodes = testNodes(capable.length > 0 ? capable : ready);
+  const name = `pod-test-${crypto.randomUUID().slice(0, 5)}`;
+  const [image, script] = await Promise.all([programImage(api), embedded('probe.js')]);
+  const common = { namespace, script, lifetime: 2 * patience.seconds, labels: testLabels, ...image };
+  const config = (await api.get<KubeObject & Pick<NetworkConfig, 'spec'>>(kinds.NetworkConfig, { name: defaultName }))
+    .spec;
+  try {
+    // What a run that was killed has left.
+    await removeAll(api);
+    if (capable.length > 0) await createNetwork(api, name, config, patience);
+    const serving = { ...common, args: ['serve'], readyAt: { path: '/', port: ports.http } };
+    const pods = nodes.map(({ metadata }, index) =>
+      podObject({ ...serving, name: `${name}-${index}`, node: metadata.name }),
+    );
+    await startPods(api, { what: 'a test pod', pods, isThere: reached.ready }, settings, patience);
+    if (capable.length === 0)
+      return progress(
+        'ok',
+        `test pods started on ${nodeNames(nodes)}; "subnetes check connectivity" tests interfaces through Multus`,
+      );
+    const addresses = await Promise.all(pods.map((pod) => addressOf(api, pod)));
+    const paths = pathsToTest({
+      servers: nodes.map((node, index) => ({ node, address: addresses[index] ?? '' })),
+      service: undefined,
+      apiServer: undefined,
+      encapsulation: config.encapsulation,
+      isEncrypted: config.encryption === 'Enabled',
+    });
+    const args = ['report', JSON.stringify(paths.map(({ check }) => ({ ...check, device: testInterface })))];
+    const client = podObject({ ...common, name, node: nodes[0]?.metadata.name ?? '', args });
+    const [state] = await startPods(
+      api,
+      { what: 'the test client', pods: [client], isThere: reached.succeeded },
+      settings,
+      patience,
+    );
+    const results = JSON.parse(
+      state?.status?.containerStatuses?.[0]?.state?.terminated?.message ?? '[]',
+    ) as readonly Outcome[];
+    const failed = paths.find(({ check }) => !results.some(({ id, passed }) => id === check.id && passed));
+    if (failed)
+      throw new UsageError(
+        `Subnetes is installed, but a pod on node ${failed.nodes[0]} does not reach ${failed.check.what} over ${testInterface}\n${(await reportedProblem(api, failed.nodes)) ?? failed.suspect}\nRun the same command again to repeat the test`,
+      );
+    progress('ok', `test pods ran on ${nodeNames(nodes)}, and reached each other over ${testInterface}`);
+  } finally {
+    await removeAll(api);
+  }
+}
+
+function nodesWithDropIn(api: Api, nodes: readonly NodeObject[], patience: Patience): Promise<readonly NodeObject[]> {
+  return waitUntil<readonly NodeObject[]>('the report of an agent', patience, async () => {
+    const networks = await api.listAll<NodeNetwork>(kinds.NodeNetwork);
+    const states = new Map(networks.map(({ metadata, status }) => [metadata.name, status?.dropIn]));
+    if (nodes.some(({ metadata }) => states.get(metadata.name) === undefined)) return { state: '' };
+    return { result: nodes.filter(({ metadata }) => states.get(metadata.name) === 'Installed') };
+  });
+}
+
+async function createNetwork(
+  api: Api,
+  name: string,
+  config: NetworkConfig['spec'],
+  { signal }: Patience,
+): Promise<void> {
+  const metadata = { name, labels: testLabels };
+  const taken = [config.podCidrs, config.serviceCidrs, config.joinCidrs].flatMap((ranges) => ranges ?? []);
+  const cidrs = testRanges(await serviceAddresses(api, 'kubernetes', 'default'), taken);
+  const allowedNamespaces = {
+    from: 'Selector',
+    selector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+  };
+  for (const policy of surroundings(name, testLabels).filter(({ kind }) => kind === 'NetworkPolicy'))
+    await api.apply(policy);
+  await api.apply({ apiVersion, kind: 'Vpc', metadata, spec: {} });
+  await api.apply({ apiVersion, kind: 'Subnet', metadata, spec: { vpc: name, cidrs, allowedNamespaces } });
+  await attachTemporarily(
+    api,
+    { ...metadata, namespace, interface: testInterface, subnet: name, usesMultus: false },
+    signal,
+  );
+}
+
+async function addressOf(api: Api, { metadata: { name } }: Manifest): Promise<string> {
+  const [address] = (await interfacesOf(api, { namespace, name })).flatMap(addressesIn);
+  if (address === undefined)
+    throw new UsageError(
+      `Subnetes is installed, but a test pod started without ${testInterface}: see "subnetes status"`,
+    );
+  return address;
+}
+
+/** Finalizers keep the Subnet and the Vpc until the pods are gone. */
+async function removeAll(api: Api): Promise<void> {
+  await removeTestObjects(api);
+  const labelSelector = `${temporaryLabel}=${testLabels[temporaryLabel]}`;
+  for (const type of [kinds.NetworkAttachment, kinds.Subnet, kinds.Vpc])
+    for (const { metadata } of await api.listAll<KubeObject>(type, {
+      labelSelector,
+      ...(type.namespaced && { namespace }),
+    }))
+      await api.remove(type, metadata);
+}

@@ -1,0 +1,160 @@
+/** What the API server shows of the network plugin beside which Subnetes is installed: its name, its ranges, and its known conflicts. */
+
+import { configMaps, daemonSets, v1Type } from '../../../../src/kube/built-in.ts';
+import { formatCidr, outermost, parseCidrs } from '../../../../src/net/cidr.ts';
+import { tunnelPorts } from '../../../../src/net/tunnel.ts';
+import { readsDropIns } from '../../../../src/node/pods/drop-in.ts';
+import { openVSwitchConflict, openVSwitchPlugins, otherPlugins } from '../../../install/other-plugins.ts';
+import type { InstallSettings } from '../../../install/settings.ts';
+import type { Api } from '../../cluster/api.ts';
+import type { ClusterFacts, DaemonSetObject, NodeObject } from '../../cluster/cluster-facts.ts';
+import { isOwn, isReady, nodeNames } from '../../cluster/node-states.ts';
+import { UsageError } from '../../errors.ts';
+import { detectedNetwork } from '../detected-settings.ts';
+import { distributionOf } from '../distributions.ts';
+import { flannelConfiguration, nameOfSet } from '../flannel.ts';
+import { flagOf, member, parsed } from '../flannel-configuration.ts';
+import { error, type Finding, ok, warning } from '../preflight.ts';
+import { refuseUnknownRanges } from '../role.ts';
+import { merged } from '../values.ts';
+
+type Reader = Pick<Api, 'find' | 'listAll'>;
+
+/** What a plugin's own configuration says. */
+interface PluginFacts {
+  readonly podCidrs: readonly string[];
+  readonly usesGeneve?: boolean;
+  readonly warnings?: readonly string[];
+}
+
+/** The settings that were detected, and the checks. */
+export interface NeighbourPlan {
+  readonly settings: InstallSettings;
+  readonly findings: readonly Finding[];
+}
+
+const calicoPools = v1Type('crd.projectcalico.org', 'ippools', 'IPPool', false);
+const calicoHosts = v1Type('crd.projectcalico.org', 'hostendpoints', 'HostEndpoint', false);
+
+async function readFlannel(api: Reader, set: DaemonSetObject): Promise<PluginFacts> {
+  const found = await flannelConfiguration(api, set);
+  const configuration = found && parsed(found.text, `ConfigMap ${found.place}`);
+  const ranges = ['Network', 'IPv6Network'].map((name) => member(configuration, name));
+  return { podCidrs: ranges.filter((range) => typeof range === 'string') };
+}
+
+/** Calico never takes an address of ours for that of its node: in this role, the names of our interfaces begin with cni, which it skips. */
+async function readCalico(api: Reader): Promise<PluginFacts> {
+  type Pool = { readonly spec: { readonly cidr: string; readonly allowedUses?: readonly string[] } };
+  const [pools, hosts] = await Promise.all([api.listAll<Pool>(calicoPools), api.listAll(calicoHosts)]);
+  return {
+    podCidrs: pools.filter(({ spec }) => spec.allowedUses?.includes('Workload') ?? true).map(({ spec }) => spec.cidr),
+    warnings:
+      hosts.length > 0
+        ? [
+            "Calico filters the nodes' own traffic: allow the tunnel and database ports of Subnetes in the policies of its HostEndpoints",
+          ]
+        : [],
+  };
+}
+
+async function readCilium(api: Reader, set: DaemonSetObject): Promise<PluginFacts> {
+  const map = await api.find(configMaps, 'cilium-config', set.metadata.namespace);
+  const data = (map?.data ?? {}) as Readonly<Record<string, string | undefined>>;
+  const pools = data.ipam === 'cluster-pool' ? [data['cluster-pool-ipv4-cidr'], data['cluster-pool-ipv6-cidr']] : [];
+  const port = Number(data['tunnel-port']) || tunnelPorts.Geneve;
+  return {
+    podCidrs: pools.flatMap((ranges) => ranges?.match(/[^\s,]+/g) ?? []),
+    usesGeneve: [data['tunnel-protocol'], data.tunnel].includes('geneve') && port === tunnelPorts.Geneve,
+    warnings: [
+      data['cni-exclusive'] === 'true' &&
+        "Cilium disables the configuration file of Multus, which virtual machines need: set Cilium's value cni.exclusive to false before you install Multus",
+      data['vlan-bpf-bypass'] === undefined &&
+        "Cilium drops VLAN packets on the NICs that it manages: before you create a ProviderNetwork on such a NIC, list its VLANs in Cilium's value bpf.vlanBypass",
+    ].filter((message) => message !== false),
+  };
+}
+
+const readers: Readonly<Record<string, (api: Reader, set: DaemonSetObject) => Promise<PluginFacts>>> = {
+  Flannel: readFlannel,
+  Calico: readCalico,
+  Canal: async (api, set) => ({ ...(await readCalico(api)), ...(await readFlannel(api, set)) }),
+  Cilium: readCilium,
+};
+
+const pluginOf = ({ metadata }: DaemonSetObject): string => otherPlugins[metadata.name] ?? '';
+
+/** Reads the cluster, and changes nothing. @throws UsageError if Subnetes can't run beside the plugin, or does not know its ranges */
+export async function planBesideNeighbour(
+  api: Reader,
+  facts: ClusterFacts,
+  given: InstallSettings,
+): Promise<NeighbourPlan> {
+  const all = (await api.listAll<DaemonSetObject>(daemonSets)).filter((set) =>
+    facts.daemonSets.includes(nameOfSet(set)),
+  );
+  const sets = all.filter(({ metadata }) => Object.hasOwn(otherPlugins, metadata.name));
+  const described = (set: DaemonSetObject): string => `${pluginOf(set)} (DaemonSet ${nameOfSet(set)})`;
+  const conflict = sets.find(({ metadata }) => openVSwitchPlugins.includes(metadata.name));
+  if (conflict) throw new UsageError(`nothing was changed: ${described(conflict)} ${openVSwitchConflict}`);
+  const plugins = await Promise.all(sets.flatMap((set) => readers[pluginOf(set)]?.(api, set) ?? []));
+  const own = facts.nodes.filter(isOwn);
+  const findings = [
+    sets.length > 0 || own.some(isReady)
+      ? ok(
+          'other-network',
+          `eth0 and Services stay with ${sets.map(described).join(' and ') || "the cluster's network plugin"}`,
+        )
+      : error(
+          'other-network',
+          'no node is Ready, so the cluster has no network plugin: install one first, or leave --secondary out',
+        ),
+    ...plugins.flatMap(({ warnings = [] }) => warnings).map((message) => warning('other-network', message)),
+    ...runtimeFindings(own),
+  ];
+  if (facts.networkConfig !== undefined) return { settings: {}, findings };
+  const avoidsGeneve = plugins.some(({ usesGeneve }) => usesGeneve) && !given.networkConfig?.encapsulation;
+  if (avoidsGeneve)
+    findings.push(ok('ports', "the other plugin has Geneve's UDP port, so the tunnels of Subnetes use VXLAN"));
+  const settings: InstallSettings = {
+    networkConfig: {
+      podCidrs: given.networkConfig?.podCidrs ?? podRanges(facts, plugins, all),
+      serviceCidrs: detectedNetwork(facts).serviceCidrs ?? [],
+      ...(avoidsGeneve && { encapsulation: 'VXLAN' }),
+    },
+  };
+  refuseUnknownRanges(merged(settings, given));
+  return { settings, findings };
+}
+
+/** The plugin's own configuration comes first, because a plugin may ignore the ranges that Kubernetes was given. */
+function podRanges(
+  facts: ClusterFacts,
+  plugins: readonly PluginFacts[],
+  sets: readonly DaemonSetObject[],
+): readonly string[] {
+  const proxy = sets.find(({ metadata }) => metadata.name === 'kube-proxy');
+  const sources = [
+    plugins.flatMap(({ podCidrs }) => podCidrs),
+    facts.podCidrs,
+    distributionOf(facts)?.podCidrs,
+    proxy && flagOf(proxy, 'cluster-cidr')?.split(','),
+  ];
+  const ranges = outermost(sources.map((texts) => parseCidrs(texts)).find(({ length }) => length > 0) ?? []);
+  if (new Set(ranges.map(({ family }) => family)).size < ranges.length)
+    throw new UsageError(
+      `the cluster's pods have the ranges ${ranges.map(formatCidr).join(', ')}, and Subnetes takes one for each address family: give --pod-cidrs with a range that contains them`,
+    );
+  return ranges.map(formatCidr);
+}
+
+function runtimeFindings(nodes: readonly NodeObject[]): readonly Finding[] {
+  const old = nodes.filter(({ status }) => !readsDropIns(status?.nodeInfo?.containerRuntimeVersion ?? ''));
+  if (old.length === 0) return [];
+  return [
+    warning(
+      'runtime',
+      `the container runtime of ${nodeNames(old)} ignores drop-in files, so pods there get interfaces only through Multus: upgrade to containerd 2.1 or CRI-O 1.33, or use NetworkAttachments with provision: OnRequest`,
+    ),
+  ];
+}

@@ -1,0 +1,135 @@
+/** What the installer asks each node before it installs beside another plugin, and what it concludes from the answers. Pure. */
+import { tunnelPorts } from '../../../../src/net/tunnel.ts';
+import { wireGuardPorts } from '../../../../src/net/wireguard.ts';
+import { keeperHealthPort } from '../../../install/ovn-keeper.ts';
+import { healthPorts, nodePaths, pathsOf } from '../../../install/programs.ts';
+import { type InstallSettings, isBundled } from '../../../install/settings.ts';
+import { listeners } from '../../../ovn/databases/listeners.ts';
+import { certificatesHealthPort } from '../../../ovn/identities.ts';
+import type { NodeObject } from '../../cluster/cluster-facts.ts';
+import { mayHoldDatabases, nodeNames } from '../../cluster/node-states.ts';
+import { error, type Finding, ok, warning } from '../preflight.ts';
+import { merged } from '../values.ts';
+import type { NeighbourPlan } from './neighbour.ts';
+import type { NodeSurvey, SurveyTask } from './survey-script.ts';
+
+/** A node with its answer. */
+export interface SurveyedNode extends NodeSurvey {
+  readonly node: NodeObject;
+}
+
+const k3s = '/var/lib/rancher/k3s';
+
+/** The folders in which distributions keep CNI files. Those of k3s come first, because they exist only where k3s uses them. */
+export function candidateFolders({ cni }: InstallSettings): Pick<SurveyTask, 'confDirs' | 'binDirs'> {
+  return {
+    confDirs: [cni?.confDir ?? [], `${k3s}/agent/etc/cni/net.d`, nodePaths.configurations].flat(),
+    binDirs: [
+      cni?.binDir ?? [],
+      `${k3s}/data/cni`,
+      nodePaths.plugins,
+      '/home/kubernetes/bin',
+      '/usr/lib/cni',
+      '/usr/libexec/cni',
+    ].flat(),
+  };
+}
+
+/** The ports on which an installation listens on a node. */
+export function portsOn(node: NodeObject, { networkConfig, ovn }: InstallSettings): readonly string[] {
+  const udp = [
+    tunnelPorts[networkConfig?.encapsulation ?? 'Geneve'],
+    ...(networkConfig?.encryption === 'Enabled' ? wireGuardPorts : []),
+  ];
+  const ofDatabases = Object.values(listeners).flatMap(({ port, publicPort, raftPort }) => [
+    port,
+    publicPort,
+    raftPort,
+  ]);
+  const tcp = [
+    ...Object.values(healthPorts),
+    ...(isBundled(ovn) && mayHoldDatabases(node, ovn)
+      ? [...ofDatabases, keeperHealthPort, certificatesHealthPort]
+      : []),
+  ];
+  return [...new Set([...udp.map((port) => `UDP ${port}`), ...tcp.map((port) => `TCP ${port}`)])];
+}
+
+/**
+ * The checks, and the settings with the CNI folders that were detected.
+ * @param isInstalled whether an Open vSwitch on the nodes is that of this installation
+ */
+export function judgeSurveys(
+  surveys: readonly SurveyedNode[],
+  given: InstallSettings,
+  isInstalled: boolean,
+): NeighbourPlan {
+  const settings = merged(detectedFolders(surveys), given);
+  const byMessage = new Map<string, { readonly finding: Finding; readonly nodes: NodeObject[] }>();
+  for (const survey of surveys)
+    for (const finding of [...conflicts(survey, settings, isInstalled), ...folderFindings(survey, settings)]) {
+      const group = byMessage.get(finding.message) ?? { finding, nodes: [] };
+      group.nodes.push(survey.node);
+      byMessage.set(finding.message, group);
+    }
+  const findings = [...byMessage.values()].map(({ finding, nodes }) => ({
+    ...finding,
+    message: `on ${nodeNames(nodes)}, ${finding.message}`,
+  }));
+  return { settings, findings };
+}
+
+/** The folders of the first node. One DaemonSet serves all nodes, so a node with other folders fails its check. */
+function detectedFolders(surveys: readonly NodeSurvey[]): InstallSettings {
+  const network = surveys.find((survey) => survey.network)?.network;
+  if (network === undefined) return {};
+  const [binDir = nodePaths.plugins] = network.binDirs;
+  return { cni: { confDir: network.confDir, binDir } };
+}
+
+function* conflicts(
+  { takenPorts, hasOpenVSwitch }: NodeSurvey,
+  { ovn }: InstallSettings,
+  isInstalled: boolean,
+): Generator<Finding> {
+  if (hasOpenVSwitch && isBundled(ovn) && !isInstalled)
+    yield error(
+      'datapath',
+      'Open vSwitch is in use, and the bundled one would delete its bridges: if nothing needs it, disable it and reboot the node',
+    );
+  for (const port of takenPorts) {
+    const tunnel = Object.entries(tunnelPorts).find(([, number]) => port === `UDP ${number}`)?.[0];
+    // The admin's own Open vSwitch, which Subnetes is going to use, may have tunnels already.
+    const level = tunnel && hasOpenVSwitch && !isBundled(ovn) ? warning : error;
+    const fix = tunnel
+      ? `set the value networkConfig.encapsulation to ${tunnel === 'Geneve' ? 'VXLAN' : 'Geneve'}, or free the port`
+      : 'move that program to another port';
+    yield level('ports', `another program uses port ${port}, which Subnetes needs: ${fix}`);
+  }
+}
+
+function* folderFindings({ network }: NodeSurvey, settings: InstallSettings): Generator<Finding> {
+  const { configurations, plugins } = pathsOf(settings);
+  if (network?.confDir !== configurations) {
+    const folder = network?.confDir ?? 'with the folder that the container runtime reads';
+    yield error(
+      'cni-folders',
+      `the other plugin's CNI configuration is not in ${configurations}: give --cni-conf-dir ${folder}`,
+    );
+  }
+  if (network === undefined) return;
+  const { file, plugin, binDirs, takesDropIns } = network;
+  if (!binDirs.includes(plugins)) {
+    const folder = binDirs[0] ?? 'with the folder of that executable';
+    yield error(
+      'cni-folders',
+      `the container runtime does not take the CNI plugin ${plugin} from ${plugins}: give --cni-bin-dir ${folder}`,
+    );
+  } else if (takesDropIns)
+    yield ok('cni-folders', `the container runtime uses ${network.confDir}/${file}, with plugins from ${plugins}`);
+  if (!takesDropIns)
+    yield warning(
+      'cni-folders',
+      `the CNI configuration ${file} takes no drop-in file, so pods may get interfaces only through Multus: use NetworkAttachments with provision: OnRequest`,
+    );
+}

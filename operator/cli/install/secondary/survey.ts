@@ -1,0 +1,117 @@
+/** Runs a short-lived pod on each node, which looks for taken ports, another Open vSwitch, and the folders of the other network plugin. */
+import { isDeepStrictEqual } from 'node:util';
+import { systemNamespace } from '../../../../src/api/index.ts';
+import { namespaces, v1Type } from '../../../../src/kube/built-in.ts';
+import type { Manifest } from '../../../install/manifest.ts';
+import { installation } from '../../../install/objects.ts';
+import { pathsOf } from '../../../install/programs.ts';
+import { defaultImage, type InstallSettings } from '../../../install/settings.ts';
+import type { Api } from '../../cluster/api.ts';
+import type { ClusterFacts, NodeObject } from '../../cluster/cluster-facts.ts';
+import { isOwn, isReady } from '../../cluster/node-states.ts';
+import { podObject, reached } from '../../cluster/temporary-pods.ts';
+import { type Patience, waitUntil } from '../../cluster/waiting.ts';
+import { embedded } from '../../embedded.ts';
+import { removeTestObjects, startPods, testLabels } from '../pod-test.ts';
+import { deleteNamespace } from '../system-namespace.ts';
+import { merged } from '../values.ts';
+import type { NeighbourPlan } from './neighbour.ts';
+import { candidateFolders, judgeSurveys, portsOn, type SurveyedNode } from './survey-findings.ts';
+import type { NodeSurvey, SurveyTask } from './survey-script.ts';
+
+const serviceAccounts = v1Type('', 'serviceaccounts', 'ServiceAccount', true);
+
+/** The wait asks the API server for each pod again and again. */
+const MAX_PARALLEL_PODS = 50;
+
+/** What the command is about to install. */
+interface Intent {
+  readonly settings: InstallSettings;
+  /** The settings of the present installation, if there is one. */
+  readonly installed: InstallSettings | undefined;
+  readonly force: boolean | undefined;
+}
+
+/**
+ * Checks the nodes; an upgrade does so only if it needs new ports or folders. The pods run in the namespace of the installation, which has the
+ * Secrets for the image. If this function has created that namespace and a check stops the installation, it deletes the namespace again.
+ */
+export async function surveyNodes(
+  api: Api,
+  facts: ClusterFacts,
+  { settings, installed, force }: Intent,
+  patience: Patience,
+): Promise<NeighbourPlan> {
+  const nodes = facts.nodes.filter((node) => isOwn(node) && isReady(node));
+  const stored = { networkConfig: facts.networkConfig ?? {} } as InstallSettings;
+  const newPorts = (node: NodeObject): readonly string[] => {
+    const own = installed ? portsOn(node, merged(stored, installed)) : [];
+    return portsOn(node, merged(stored, settings)).filter((port) => !own.includes(port));
+  };
+  const keepsFolders = installed !== undefined && isDeepStrictEqual(pathsOf(installed), pathsOf(settings));
+  const asked = nodes.filter((node) => !keepsFolders || newPorts(node).length > 0);
+  if (asked.length === 0) return { settings, findings: [] };
+  let keepsNamespace = (await api.find(namespaces, systemNamespace)) !== undefined;
+  try {
+    await prepareNamespace(api, patience);
+    const surveys: SurveyedNode[] = [];
+    for (let start = 0; start < asked.length; start += MAX_PARALLEL_PODS)
+      surveys.push(...(await ask(api, asked.slice(start, start + MAX_PARALLEL_PODS), newPorts, settings, patience)));
+    const plan = judgeSurveys(surveys, settings, installed !== undefined);
+    keepsNamespace ||= force === true || plan.findings.every(({ level }) => level !== 'error');
+    return plan;
+  } finally {
+    await removeTestObjects(api);
+    if (!keepsNamespace) await deleteNamespace(api, patience.signal);
+  }
+}
+
+async function prepareNamespace(api: Api, patience: Patience): Promise<void> {
+  for (const manifest of installation([]).filter(({ kind }) => kind === 'Namespace')) await api.apply(manifest);
+  // The API server admits no pod before kube-controller-manager has created this account.
+  await waitUntil(`ServiceAccount ${systemNamespace}/default`, patience, async () =>
+    (await api.find(serviceAccounts, 'default', systemNamespace)) ? { result: undefined } : { state: '' },
+  );
+}
+
+async function ask(
+  api: Api,
+  nodes: readonly NodeObject[],
+  portsOf: (node: NodeObject) => readonly string[],
+  settings: InstallSettings,
+  patience: Patience,
+): Promise<readonly SurveyedNode[]> {
+  const script = await embedded('node-survey.js');
+  const name = `node-check-${crypto.randomUUID().slice(0, 5)}`;
+  const pods = nodes.map((node, index): Manifest => {
+    const task: SurveyTask = {
+      root: '/node',
+      ...candidateFolders(settings),
+      ports: portsOf(node),
+      report: '/dev/termination-log',
+    };
+    return podObject({
+      name: `${name}-${index}`,
+      namespace: systemNamespace,
+      node: node.metadata.name,
+      image: settings.image ?? defaultImage,
+      imagePullSecrets: settings.imagePullSecrets ?? [],
+      labels: testLabels,
+      script,
+      args: [JSON.stringify(task)],
+      lifetime: 2 * patience.seconds,
+      hostNetwork: true,
+      nodeRoot: task.root,
+    });
+  });
+  const states = await startPods(
+    api,
+    { what: 'a pod that checks its node', pods, isThere: reached.succeeded },
+    settings,
+    patience,
+  );
+  return nodes.map((node, index) => {
+    const answer = states[index]?.status?.containerStatuses?.[0]?.state?.terminated?.message ?? '';
+    return { ...(JSON.parse(answer) as NodeSurvey), node };
+  });
+}

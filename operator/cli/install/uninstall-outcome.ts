@@ -1,0 +1,13 @@
+/** What the Job of the uninstallation has left behind. Its pod writes one sentence for each thing into its termination message. */
+import { systemNamespace } from '../../../src/api/index.ts';
+import { pods } from '../../../src/kube/built-in.ts';
+import { removalName } from '../../install/removal.ts';
+import type { Api } from '../cluster/api.ts';
+import type { PodState } from '../cluster/pod-trouble.ts';
+import { reached } from '../cluster/temporary-pods.ts';
+
+export async function leftByJob(api: Pick<Api, 'listAll'>): Promise<readonly string[]> {
+  const selection = { namespace: systemNamespace, labelSelector: `batch.kubernetes.io/job-name=${removalName}` };
+  const pod = (await api.listAll<PodState>(pods, selection)).find(reached.succeeded);
+  return pod?.status?.containerStatuses?.[0]?.state?.terminated?.message?.match(/.+/g) ?? [];
+}

@@ -1,0 +1,107 @@
+/**
+ * The admission policy that keeps a secondary installation in its role. Manifests without the role, and those of releases that do not know it,
+ * would take eth0 and Services from the other network plugin. Such manifests do not contain this policy, so applying them leaves it in place.
+ */
+import { kinds } from '../../src/api/generated/kinds.ts';
+import { group, systemNamespace } from '../../src/api/group.ts';
+import { v1Type } from '../../src/kube/built-in.ts';
+import { installationLabels, type Manifest } from './manifest.ts';
+import { pathsOf, secondaryFlag } from './programs.ts';
+import type { InstallSettings } from './settings.ts';
+
+/** The name of the policy and of its binding. */
+export const roleGuardName = 'subnetes-secondary-role';
+
+const admissionGroup = 'admissionregistration.k8s.io';
+
+export const roleGuardTypes = {
+  binding: v1Type(admissionGroup, 'validatingadmissionpolicybindings', 'ValidatingAdmissionPolicyBinding', false),
+  policy: v1Type(admissionGroup, 'validatingadmissionpolicies', 'ValidatingAdmissionPolicy', false),
+} as const;
+
+/**
+ * An annotation of the uninstallation's pods: the folder from which they remove the drop-in file. An uninstallation that missed that file and
+ * removed our CNI executable would stop every new pod of the cluster.
+ */
+export const dropInFolderAnnotation = `${group}/drop-in-folder`;
+
+/** Helm, Argo CD and Flux would otherwise delete the policy together with the lost value. */
+const neverPruned = {
+  'helm.sh/resource-policy': 'keep',
+  'argocd.argoproj.io/sync-options': 'Prune=false',
+  'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+} as const;
+
+const writesOf = (apiGroup: string, resources: readonly string[], resourceNames?: readonly string[]): object => ({
+  apiGroups: [apiGroup],
+  apiVersions: ['*'],
+  operations: ['CREATE', 'UPDATE'],
+  resources,
+  ...(resourceNames && { resourceNames }),
+});
+
+const requirement = (when: string, holds: string, fix: string): object => ({
+  expression: `!(${when}) || ${holds}`,
+  message: `Subnetes runs beside another network plugin in this cluster, ${fix}`,
+  reason: 'Forbidden',
+});
+
+const keepRole = 'set the Helm value role to Secondary, or use "subnetes install --secondary"';
+
+/** Without such a field in its CRD, the API server drops the stored value. */
+const keepsField = (plural: string, part: 'spec' | 'status', field: string): object =>
+  requirement(
+    `request.name == '${plural}.${group}'`,
+    `variables.content.spec.versions.all(v, '${field}' in v.schema.openAPIV3Schema.properties.${part}.properties)`,
+    'and this CRD belongs to an older release, which cannot do that: use the installed release or a later one',
+  );
+
+const validations: readonly object[] = [
+  requirement(
+    "request.name in ['agent', 'controller']",
+    `variables.content.spec.template.spec.containers.exists(c, has(c.args) && '${secondaryFlag}' in c.args)`,
+    `and would replace that plugin without the flag ${secondaryFlag}: ${keepRole}`,
+  ),
+  requirement(
+    "request.kind.kind == 'NetworkConfig'",
+    "variables.content.?spec.?role.orValue('') == 'Secondary'",
+    `so the NetworkConfig needs spec.role: Secondary. Add the field, ${keepRole}`,
+  ),
+  keepsField(kinds.NetworkConfig.plural, 'spec', 'role'),
+  keepsField(kinds.NodeNetwork.plural, 'status', 'dropIn'),
+  requirement(
+    "request.name == 'uninstall'",
+    `variables.content.spec.template.metadata.?annotations[?'${dropInFolderAnnotation}'].orValue('') == variables.folder`,
+    'and this uninstallation belongs to an older release or has other CNI folders, so it would stop all new pods: run "subnetes uninstall" of the installed release, with the installed --cni-conf-dir',
+  ),
+];
+
+/** The policy and its binding. */
+export function roleGuard(settings: InstallSettings): readonly Manifest[] {
+  const apiVersion = `${admissionGroup}/v1`;
+  const metadata = { name: roleGuardName, labels: installationLabels, annotations: neverPruned };
+  const definitions = [kinds.NetworkConfig, kinds.NodeNetwork].map(({ plural }) => `${plural}.${group}`);
+  const spec = {
+    failurePolicy: 'Fail',
+    matchConstraints: {
+      // Objects without a namespace match every selector.
+      namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': systemNamespace } },
+      resourceRules: [
+        writesOf('apps', ['daemonsets', 'deployments'], ['agent', 'controller', 'uninstall']),
+        writesOf('batch', ['jobs'], ['uninstall']),
+        writesOf(group, [kinds.NetworkConfig.plural]),
+        writesOf('apiextensions.k8s.io', ['customresourcedefinitions'], definitions),
+      ],
+    },
+    variables: [
+      { name: 'content', expression: 'dyn(object)' },
+      { name: 'folder', expression: JSON.stringify(pathsOf(settings).configurations) },
+    ],
+    validations,
+  };
+  const binding = { policyName: roleGuardName, validationActions: ['Deny'] };
+  return [
+    { apiVersion, kind: roleGuardTypes.policy.kind, metadata, spec },
+    { apiVersion, kind: roleGuardTypes.binding.kind, metadata, spec: binding },
+  ];
+}

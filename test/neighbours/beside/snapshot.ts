@@ -1,0 +1,52 @@
+// The state of a cluster and its nodes as lines, so that a test can say what an installation has added or removed.
+import type { BedNode } from '../../support/bed/bed-node.ts';
+import type { Cluster } from '../../support/bed/cluster.ts';
+
+const commands = {
+  file: 'find /etc/cni/net.d /opt/cni/bin -type d -print -o -printf "%p %s %T@\\n"; find /var/lib/subnetes /run/subnetes* ! -type d 2>/dev/null || true',
+  link: "ip -o link | cut -d' ' -f2,4,5",
+  address: "ip -o address show scope global | awk '{print $2, $4}'",
+  route: 'ip route show table all',
+  rule: 'ip rule; ip -6 rule',
+  nft: 'nft list tables; nft -s list table ip flannel-ipv4 2>/dev/null || true',
+  iptables: '{ iptables-nft-save; ip6tables-nft-save; } | grep ^-A',
+  sysctl:
+    'cd /proc/sys/net; grep -sr . ipv[46]/conf/all ipv[46]/conf/default ipv[46]/conf/eth0 netfilter | grep -v _count:',
+};
+
+/** The other plugin creates these for each of its pods. */
+const ofPods = /\bveth|KUBE-POD-FW/;
+
+async function nodeState({ name, machine }: BedNode): Promise<readonly string[]> {
+  const lines: string[] = [];
+  for (const [what, command] of Object.entries(commands)) {
+    const { stdout } = await machine!.exec('sh', ['-c', command]);
+    lines.push(...(stdout.match(/.+/g) ?? []).map((line) => `${name} ${what} ${line.trim()}`));
+  }
+  return lines.filter((line) => !ofPods.test(line));
+}
+
+const clusterKinds =
+  'namespaces,crd,clusterroles,clusterrolebindings,validatingadmissionpolicies,validatingadmissionpolicybindings,endpointslices,daemonsets';
+
+async function apiState({ bed: { kube } }: Cluster): Promise<readonly string[]> {
+  const { items } = JSON.parse(await kube.server.kubectl(['get', 'nodes,services', '-A', '-o', 'json']));
+  const lines = (await kube.server.kubectl(['get', clusterKinds, '-A', '-o', 'name'])).trim().split('\n');
+  for (const { kind, metadata, spec, status } of items) {
+    const fields = { ...metadata.labels, ...metadata.annotations, spec, balancer: status.loadBalancer };
+    for (const condition of status.conditions ?? []) fields[condition.type] = [condition.status, condition.reason];
+    lines.push(
+      ...Object.entries(fields).map(([key, value]) => `${kind} ${metadata.name} ${key} ${JSON.stringify(value)}`),
+    );
+  }
+  return lines;
+}
+
+export async function snapshot(cluster: Cluster): Promise<readonly string[]> {
+  return (await Promise.all([apiState(cluster), ...cluster.bed.nodes.map(nodeState)])).flat();
+}
+
+export async function changesSince(before: readonly string[], cluster: Cluster) {
+  const now = await snapshot(cluster);
+  return { removed: before.filter((line) => !now.includes(line)), added: now.filter((line) => !before.includes(line)) };
+}

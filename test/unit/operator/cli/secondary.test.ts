@@ -1,0 +1,194 @@
+// What "subnetes install --secondary" concludes from a cluster. test/neighbours/beside installs beside real plugins.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { embedded } from '../../../../operator/cli/embedded.ts';
+import { settingsObject } from '../../../../operator/cli/install/installed-settings.ts';
+import { preflight } from '../../../../operator/cli/install/preflight.ts';
+import { installedRole, refuseForRole, withRole } from '../../../../operator/cli/install/role.ts';
+import { planBesideNeighbour } from '../../../../operator/cli/install/secondary/neighbour.ts';
+import { candidateFolders, judgeSurveys } from '../../../../operator/cli/install/secondary/survey-findings.ts';
+import type { Manifest } from '../../../../operator/install/manifest.ts';
+import { installation } from '../../../../operator/install/objects.ts';
+
+const secondary = { role: 'Secondary' } as const;
+
+const apiWith = (objects: readonly Manifest[]) =>
+  ({
+    listAll: async ({ kind }: Manifest) => objects.filter((each) => each.kind === kind),
+    find: async ({ kind }: Manifest, name: string) =>
+      objects.find((each) => each.kind === kind && each.metadata.name === name),
+  }) as never;
+
+const node = (containerRuntimeVersion = 'containerd://2.1.4-k3s1', status = 'True') => ({
+  metadata: { name: 'n1' },
+  status: {
+    addresses: [{ type: 'InternalIP', address: '10.0.0.1' }],
+    nodeInfo: { kubeletVersion: '', containerRuntimeVersion },
+    conditions: [{ type: 'Ready', status }],
+  },
+});
+
+const object = (kind: string, name: string, content: object) => ({
+  apiVersion: 'v1',
+  kind,
+  metadata: { name, namespace: 'net' },
+  ...content,
+});
+const daemonSet = (name: string, pod = {}) =>
+  object('DaemonSet', name, { spec: { template: { spec: { containers: [], ...pod } } } });
+
+const factsOf = (objects: readonly Manifest[], nodes = [node()]) =>
+  ({
+    ...{ version: 'v1.34.0', nodes, dnsServices: [], podCidrs: [], serviceCidrs: ['10.96.0.0/16'] },
+    daemonSets: objects.map(({ metadata }) => `net/${metadata.name}`),
+  }) as never;
+
+const problems = ({ findings }: { findings: readonly { level: string; message: string }[] }) =>
+  findings.flatMap(({ level, message }) => (level === 'ok' ? [] : `${level}: ${message}`)).join('\n');
+
+describe('the role of an installation', () => {
+  it('is found in any one of four objects that a restore brings back', async () => {
+    const telling = [];
+    for (const one of [...installation([], { ...secondary, networkConfig: {} }), settingsObject(secondary)]) {
+      const role = await installedRole(apiWith([one]));
+      assert.notEqual(role, 'Primary', one.kind);
+      if (role) telling.push(one.kind);
+    }
+    assert.deepEqual(telling, ['ValidatingAdmissionPolicy', 'DaemonSet', 'NetworkConfig', 'ConfigMap']);
+    assert.equal(await installedRole(apiWith(installation([]))), 'Primary');
+  });
+
+  it('stays without a flag, and changes with none', () => {
+    assert.deepEqual(withRole({}, 'Secondary'), secondary);
+    assert.deepEqual(withRole({}, 'Primary'), {});
+    assert.throws(() => withRole({ role: 'Primary' }, 'Secondary'), /can't change to Primary/);
+    assert.throws(() => withRole({ networkConfig: secondary }, 'Primary'), /can't change to Secondary/);
+    assert.throws(
+      () => withRole({ role: 'Primary', networkConfig: secondary }, undefined),
+      /leave networkConfig.role out/,
+    );
+  });
+
+  it('refuses the userspace datapath and the move from Flannel', () => {
+    assert.throws(() => refuseForRole(secondary, { datapath: 'userspace' }), /module openvswitch/);
+    assert.throws(() => refuseForRole({ ...secondary, ovn: { datapath: 'Userspace' } }, {}), /module openvswitch/);
+    assert.throws(() => refuseForRole(secondary, { fromFlannel: true }), /--from-flannel is not supported/);
+  });
+});
+
+describe('the other network plugin', () => {
+  const plan = (objects: readonly Manifest[], networkConfig = {}, nodes = [node()]) =>
+    planBesideNeighbour(apiWith(objects), factsOf(objects, nodes), { ...secondary, networkConfig });
+  const podCidrs = ['10.0.0.0/16'];
+
+  it('is refused if it uses Open vSwitch', async () => {
+    for (const name of ['antrea-agent', 'kube-ovn-cni', 'ovnkube-node'])
+      await assert.rejects(plan([daemonSet(name)]), /uses Open vSwitch/);
+  });
+
+  it("gives Canal's ranges of both families", async () => {
+    const data = { 'net-conf.json': '{"Network": "10.42.0.0/16", "IPv6Network": "fd42::/56"}' };
+    const { settings } = await plan([
+      daemonSet('rke2-canal', { volumes: [{ configMap: { name: 'c' } }] }),
+      object('ConfigMap', 'c', { data }),
+    ]);
+    assert.deepEqual(settings.networkConfig?.podCidrs, ['10.42.0.0/16', 'fd42::/56']);
+  });
+
+  it("gives Calico's pool for pods, and asks if there are several", async () => {
+    const pool = (cidr: string, allowedUses?: string[]) => object('IPPool', cidr, { spec: { cidr, allowedUses } });
+    const calico = [daemonSet('calico-node'), pool('10.1.0.0/16'), pool('10.9.0.0/24', ['LoadBalancer'])];
+    assert.deepEqual((await plan(calico)).settings.networkConfig?.podCidrs, ['10.1.0.0/16']);
+    await assert.rejects(plan([...calico, pool('10.2.0.0/16')]), /10.1.0.0\/16, 10.2.0.0\/16.*--pod-cidrs/);
+    assert.match(problems(await plan([...calico, object('HostEndpoint', 'n1', {})])), /^warning.*HostEndpoints$/);
+  });
+
+  it("leaves Geneve's port to Cilium", async () => {
+    const tunnelWith = async (data: object) =>
+      (await plan([daemonSet('cilium'), object('ConfigMap', 'cilium-config', { data })], { podCidrs })).settings
+        .networkConfig?.encapsulation;
+    assert.equal(await tunnelWith({ 'tunnel-protocol': 'geneve' }), 'VXLAN');
+    assert.equal(await tunnelWith({ 'tunnel-protocol': 'geneve', 'tunnel-port': '6082' }), undefined);
+    assert.equal(await tunnelWith({ 'tunnel-protocol': 'vxlan' }), undefined);
+  });
+
+  it("needs the ranges of a cloud from the admin, and these may hold the nodes' addresses", async () => {
+    const aws = [daemonSet('aws-node')];
+    await assert.rejects(plan(aws), /give --pod-cidrs$/);
+    assert.equal(problems(await plan(aws, { podCidrs })), '');
+    const ranges = { podCidrs, serviceCidrs: ['10.96.0.0/16'], joinCidrs: [] };
+    assert.equal(problems({ findings: preflight(factsOf(aws), ranges, 'Secondary') }), '');
+  });
+
+  it('must exist, and needs a recent runtime or Multus', async () => {
+    const found = problems(await plan([], { podCidrs }, [node('containerd://1.7.24', 'False')]));
+    assert.match(found, /^error: no node is Ready.*\nwarning: .*only through Multus/);
+  });
+});
+
+describe('the check of a node', function () {
+  this.timeout(30_000);
+  const list = '{"plugins": [{"type": "bridge"}]}';
+  const usual = { 'etc/cni/net.d/10-a.conflist': list, 'opt/cni/bin/bridge': '' };
+
+  /** A content that begins with a slash is the target of a link. */
+  async function check(files: Record<string, string>, settings = {}) {
+    const root = mkdtempSync(join(tmpdir(), 'subnetes-survey-'));
+    try {
+      for (const [path, content] of Object.entries(files)) {
+        mkdirSync(dirname(join(root, path)), { recursive: true });
+        if (content.startsWith('/')) symlinkSync(content, join(root, path));
+        else writeFileSync(join(root, path), content);
+      }
+      const task = { root, ...candidateFolders(settings), ports: [], report: join(root, 'report') };
+      execFileSync(process.execPath, [
+        '--input-type=module',
+        '-e',
+        await embedded('node-survey.js'),
+        '--',
+        JSON.stringify(task),
+      ]);
+      return judgeSurveys([{ ...JSON.parse(readFileSync(task.report, 'utf8')), node: node() }], settings, false);
+    } finally {
+      rmSync(root, { recursive: true });
+    }
+  }
+
+  it('finds the folders of k3s, whose plugins are absolute links', async () => {
+    const cni = { confDir: '/var/lib/rancher/k3s/agent/etc/cni/net.d', binDir: '/var/lib/rancher/k3s/data/cni' };
+    const found = await check({
+      ...usual,
+      [`${cni.confDir}/a.conflist`]: list,
+      [`${cni.binDir}/bridge`]: '/k3s/cni',
+      'k3s/cni': '',
+    });
+    assert.deepEqual([found.settings, problems(found)], [{ cni }, '']);
+  });
+
+  it('follows containerd if two folders have the plugin', async () => {
+    const files = {
+      ...usual,
+      'usr/lib/cni/bridge': '',
+      'proc/7/cmdline': 'containerd\0',
+      'etc/containerd/config.toml': '# bin_dir = "/opt/cni/bin"\n  bin_dirs = [\n"/usr/lib/cni"]',
+    };
+    assert.equal((await check(files)).settings.cni?.binDir, '/usr/lib/cni');
+    assert.match(
+      problems(await check(files, { cni: { binDir: '/opt/cni/bin' } })),
+      /^error.*--cni-bin-dir \/usr\/lib\/cni$/,
+    );
+  });
+
+  it('finds another Open vSwitch, a single .conf, and a missing or broken configuration', async () => {
+    const files = { ...usual, 'proc/7/cmdline': 'ovs-vswitchd\0', 'etc/cni/net.d/00.conf': '{"type": "bridge"}' };
+    assert.match(
+      problems(await check(files, { ovn: { databaseSelector: 'a' } })),
+      /^error.*Open vSwitch is in use.*\nwarning.*00.conf/,
+    );
+    for (const broken of [{}, { 'etc/cni/net.d/a.conflist': '{' }])
+      assert.match(problems(await check(broken)), /^error.*--cni-conf-dir/);
+  });
+});
