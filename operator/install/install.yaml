@@ -13996,6 +13996,7 @@ spec:
             medium: Memory
             sizeLimit: 16Mi
 # What only you know; 'operator/install/main.ts --help' lists the flags that fill it in.
+# This file makes Subnetes the cluster's network plugin. 'subnetes install --secondary --dry-run' prints the manifests for running beside another one.
 # ---
 # # Where nodes reach the API server without a Service; needed without kube-proxy, before the programs start.
 # apiVersion: v1

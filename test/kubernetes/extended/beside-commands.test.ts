@@ -111,6 +111,11 @@ describe('the guide and the commands beside Flannel', function () {
       assert.match(await subnetes(0, `bundle -w ${join(shell.cwd, 'bundle.tar.gz')}`), /bundle\.tar\.gz/);
       assert.match(await subnetes(1, 'move n1'), /Uninstall Subnetes/);
     });
+
+    it('the guide is undone', async () => {
+      await follow(shell, guide.undo);
+      assert.equal((await cluster.kubectl('get', 'vpc,vsub', '-o', 'name')).trim(), '');
+    });
   });
 
   it('check tests a temporary Vpc, and removes it', async () => {
@@ -118,10 +123,5 @@ describe('the guide and the commands beside Flannel', function () {
     for (const line of [/net1: full-size packets/, /net1: Service,/, /net1: NetworkPolicy keeps/, /eth0: DNS/])
       assert.match(said, line);
     await eventually('the Vpc is gone', 30, async () => !(await cluster.kubectl('get', 'vpc,vsub')).includes('check'));
-  });
-
-  it('the guide is undone', async () => {
-    await follow(shell, guide.undo);
-    assert.equal((await cluster.kubectl('get', 'vpc,vsub', '-o', 'name')).trim(), '');
   });
 });

@@ -2,26 +2,30 @@
 import assert from 'node:assert/strict';
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
+import { demoImages } from '../../../tools/demo/images.ts';
 import { flannelImage } from '../../../tools/flannel/build.ts';
 import { kubectlProgram } from '../../../tools/kubectl.ts';
 import { productImage } from '../../../tools/product-image.ts';
 import { Cluster } from './cluster.ts';
 import { clusterDns } from './cluster-dns.ts';
+import { underlayDevice } from './datapath.ts';
 import { distribution } from './distribution.ts';
-import { flannelRolledOut, networkObjects, prepareForPlugin } from './flannel.ts';
+import { installFlannel } from './flannel.ts';
 import { runSubnetes } from './subnetes.ts';
 
-export const bareNodes = (): Promise<Cluster> =>
-  Cluster.bare({ nodes: 2, kubelets: true, tls: true, external: true, preloaded: [flannelImage, productImage] });
+export const bareNodes = async (): Promise<Cluster> =>
+  Cluster.bare({
+    nodes: 2,
+    kubelets: true,
+    tls: true,
+    external: true,
+    ownImages: await demoImages(console.error),
+    preloaded: [flannelImage, productImage],
+  });
 
 export async function installBesideFlannel(cluster: Cluster): Promise<void> {
   const { kube, northbound, southbound, tls, images } = cluster.bed;
-  const { host, hostname } = new URL(kube.underlayUrl);
-  await prepareForPlugin(cluster);
-  // On the userspace datapath, the node's address is on a bridge.
-  await cluster.apply(...networkObjects(host, `--iface-can-reach=${hostname}`).flannel);
-  await flannelRolledOut(cluster);
-  await cluster.kubectl('wait', '--for=condition=Ready', '--timeout=120s', 'node', '--all');
+  await installFlannel(cluster, underlayDevice);
   await cluster.apply(...clusterDns(images.agnhost));
   const { code, stderr } = await runSubnetes(kube.kubeconfig, [
     ...['install', '--secondary', `--northbound=${northbound.underlay}`, `--southbound=${southbound.underlay}`],
