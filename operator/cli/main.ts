@@ -220,6 +220,7 @@ command('move', 'move one node from Flannel to Subnetes: drain it, wait for its 
 
 command('uninstall', 'ask for confirmation, then remove Subnetes from the cluster, its nodes and the OVN databases')
   .option('--yes', 'do not ask for confirmation')
+  .option('--force', 'beside another network plugin, uninstall even if pods have interfaces through Multus')
   .option('--image <name>', 'image of controller and agent (default: the installed one)')
   .option('--cni-bin-dir <folder>', "the container runtime's folder of CNI plugins (default: the installed one)")
   .option(

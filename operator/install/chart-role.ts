@@ -1,6 +1,6 @@
 /** The parts of the Helm chart that read and check the value `role`. */
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
-import { roleRefusal } from '../../src/model/role.ts';
+import { type RefusableFeature, roleRefusal } from '../../src/model/role.ts';
 import { openVSwitchConflict, openVSwitchPlugins } from './other-plugins.ts';
 import { secondaryFlag } from './programs.ts';
 import { roleGuardName, roleGuardTypes } from './role-guard.ts';
@@ -9,6 +9,9 @@ const configValues = '(.Values.networkConfig | default dict)';
 
 /** A condition for templates. It reads only the values, because Argo CD renders the chart without a cluster. */
 export const isSecondary = `(eq (.Values.role | default ${configValues}.role | toString | title) "Secondary")`;
+
+const refusal = (condition: string, feature: RefusableFeature, subject: string): string =>
+  `{{- if ${condition} }}\n{{- fail ${JSON.stringify(roleRefusal('Secondary', feature, subject)?.message)} }}\n{{- end }}`;
 
 /** Refuses values that contradict each other or the cluster. Where Helm can't ask the cluster, the policy of role-guard.ts refuses a lost role. */
 export const rightRole = `{{- $config := deepCopy ${configValues} }}
@@ -31,9 +34,9 @@ export const rightRole = `{{- $config := deepCopy ${configValues} }}
 {{- if and $installed (not (has "Secondary" $installed)) }}
 {{- fail "Subnetes is the network plugin of this cluster, and the role of an installation cannot change: leave role out, or uninstall Subnetes first" }}
 {{- end }}
-{{- if eq (toString .Values.ovn.datapath) "Userspace" }}
-{{- fail ${JSON.stringify(roleRefusal('Secondary', 'userspaceDatapath', 'ovn.datapath: Userspace')?.message)} }}
-{{- end }}
+${refusal('eq (toString .Values.ovn.datapath) "Userspace"', 'userspaceDatapath', 'ovn.datapath: Userspace')}
+${refusal('$config.hybridOverlay', 'hybridOverlay', 'networkConfig.hybridOverlay')}
+${refusal('eq (toString $config.misplacedPods) "Evict"', 'eviction', 'networkConfig.misplacedPods: Evict')}
 {{- if and (or $config .Values.ovn.databaseNodes .Values.ovn.databaseSelector) (not (and $config.podCidrs $config.serviceCidrs)) }}
 {{- fail "the role Secondary needs the ranges that the cluster already uses: set networkConfig.podCidrs and networkConfig.serviceCidrs" }}
 {{- end }}

@@ -12830,6 +12830,11 @@ rules:
       - multicluster.x-k8s.io
     resources:
       - serviceexports/status
+    verbs:
+      - patch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
       - serviceimports/status
     verbs:
       - patch
@@ -13996,7 +14001,7 @@ spec:
             medium: Memory
             sizeLimit: 16Mi
 # What only you know; 'operator/install/main.ts --help' lists the flags that fill it in.
-# This file makes Subnetes the cluster's network plugin. 'subnetes install --secondary --dry-run' prints the manifests for running beside another one.
+# # This file makes Subnetes the cluster's network plugin. 'subnetes install --secondary --dry-run' prints the manifests for running beside another one.
 # ---
 # # Where nodes reach the API server without a Service; needed without kube-proxy, before the programs start.
 # apiVersion: v1

@@ -64,7 +64,7 @@ export function installation(schemas: readonly KindSchema[], settings: InstallSe
 
 /** The end of install.yaml: objects with the settings that only the user knows, as comments to fill in. */
 export const unfilled = `# What only you know; 'operator/install/main.ts --help' lists the flags that fill it in.
-# This file makes Subnetes the cluster's network plugin. 'subnetes install --secondary --dry-run' prints the manifests for running beside another one.
+# # This file makes Subnetes the cluster's network plugin. 'subnetes install --secondary --dry-run' prints the manifests for running beside another one.
 # ---
 # # Where nodes reach the API server without a Service; needed without kube-proxy, before the programs start.
 # apiVersion: v1

@@ -78,11 +78,8 @@ export const controllerRules: readonly PolicyRule[] = [
     resources: [serviceImports.plural],
     verbs: [...read, 'create', 'delete', 'patch'],
   },
-  {
-    apiGroups: [serviceExports.group],
-    resources: [`${serviceExports.plural}/status`, `${serviceImports.plural}/status`],
-    verbs: ['patch'],
-  },
+  { apiGroups: [serviceExports.group], resources: [`${serviceExports.plural}/status`], verbs: ['patch'] },
+  { apiGroups: [serviceImports.group], resources: [`${serviceImports.plural}/status`], verbs: ['patch'] },
   // It writes those of imports, and of Services that lead to additional interfaces.
   { ...discovery, verbs: [...read, 'create', 'delete', 'patch'] },
   // Which members they have, for whom addresses are kept.
@@ -98,10 +95,11 @@ export const controllerRules: readonly PolicyRule[] = [
 
 /** The resources that the controller writes only for a feature that one role lacks. */
 const writtenFor: Readonly<Record<string, RoleFeature>> = {
-  'pods/eviction': 'mainInterface',
+  'pods/eviction': 'eviction',
   'clusternetworkpolicies/status': 'foreignWrites',
   services: 'serviceExports',
   [serviceImports.plural]: 'serviceExports',
+  [`${serviceImports.plural}/status`]: 'serviceExports',
 };
 
 function controllerRulesIn(role: Role): readonly PolicyRule[] {

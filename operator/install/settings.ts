@@ -211,6 +211,10 @@ export function readSettings(args: readonly string[]): InstallSettings | undefin
     serviceCidrs,
     database: Object.keys(database).length > 0 ? database : undefined,
   });
+  if (values.secondary && Object.keys(networkConfig).length > 0 && !(podCidrs && serviceCidrs))
+    throw new TypeError(
+      '--secondary needs the ranges that the cluster already uses: give --pod-cidrs and --service-cidrs',
+    );
   return present({
     role: values.secondary ? ('Secondary' as const) : undefined,
     image,

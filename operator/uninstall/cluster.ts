@@ -161,12 +161,8 @@ async function nodesAreClean(
     const { items } = await client.list<PodObject>(pods, { namespace: systemNamespace, labelSelector, signal });
     const nodes = items.filter((pod) => !isReady(pod)).map(({ spec }) => spec.nodeName);
     log.warn('some nodes could not be cleaned in time and stay as they are: see the logs of their pods', { nodes });
-    onLeft?.(
-      `these nodes were not cleaned in time: ${some(
-        nodes.map((name) => name ?? 'a node without a pod'),
-        20,
-      )}`,
-    );
+    const names = nodes.map((name) => name ?? 'a node without a pod');
+    onLeft?.(`these nodes were not cleaned in time: ${some(names, 10)}`);
   }
 }
 

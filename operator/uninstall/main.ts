@@ -1,5 +1,5 @@
 /** The program that removes Subnetes: `node` cleans its own node, `cluster` everything else (operator/install/removal.ts). */
-import { appendFileSync, existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import packageFile from '../../package.json' with { type: 'json' };
 import { loadConnection } from '../../src/kube/index.ts';
@@ -106,10 +106,13 @@ async function tlsMaterial() {
   return { ca: caPem!, cert: certPem!, key: keyPem! };
 }
 
+const left: string[] = [];
+
 /** The kubelet copies this file into the pod's status, where `subnetes uninstall` reads it. */
 function reportLeft(sentence: string): void {
   const file = '/dev/termination-log';
-  if (existsSync(file)) appendFileSync(file, `${sentence}\n`);
+  left.push(sentence);
+  if (existsSync(file)) writeFileSync(file, JSON.stringify(left));
 }
 
 async function cleanCluster(): Promise<void> {

@@ -22,6 +22,12 @@
 {{- if eq (toString .Values.ovn.datapath) "Userspace" }}
 {{- fail "ovn.datapath: Userspace is not supported, because Subnetes runs beside another network plugin in this cluster. Load the kernel module openvswitch on every node." }}
 {{- end }}
+{{- if $config.hybridOverlay }}
+{{- fail "networkConfig.hybridOverlay is not supported, because Subnetes runs beside another network plugin in this cluster. Remove the field, and let the other plugin connect these nodes." }}
+{{- end }}
+{{- if eq (toString $config.misplacedPods) "Evict" }}
+{{- fail "networkConfig.misplacedPods: Evict is not supported, because Subnetes runs beside another network plugin in this cluster. Remove the field, and delete the pods that a NetworkAttachment lists as pending." }}
+{{- end }}
 {{- if and (or $config .Values.ovn.databaseNodes .Values.ovn.databaseSelector) (not (and $config.podCidrs $config.serviceCidrs)) }}
 {{- fail "the role Secondary needs the ranges that the cluster already uses: set networkConfig.podCidrs and networkConfig.serviceCidrs" }}
 {{- end }}
@@ -194,7 +200,6 @@ rules:
       - multicluster.x-k8s.io
     resources:
       - serviceexports/status
-      - serviceimports/status
     verbs:
       - patch
   - apiGroups:
@@ -576,6 +581,11 @@ rules:
       - multicluster.x-k8s.io
     resources:
       - serviceexports/status
+    verbs:
+      - patch
+  - apiGroups:
+      - multicluster.x-k8s.io
+    resources:
       - serviceimports/status
     verbs:
       - patch

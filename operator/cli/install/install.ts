@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { systemNamespace } from '../../../src/api/index.ts';
-import { configMaps, secrets } from '../../../src/kube/built-in.ts';
+import { configMaps, namespaces, secrets } from '../../../src/kube/built-in.ts';
 import { dpdkProgram } from '../../../src/model/dpdk.ts';
 import { hostPort } from '../../../src/net/text.ts';
 import { installationLabels, type Manifest, toYaml } from '../../install/manifest.ts';
@@ -97,8 +97,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     const supported = await supportedVersion(api);
     api.retries = new Retries(flags.timeout, signal);
     const found = await readCluster(api);
-    const role = await installedRole(api);
-    const given = withRole(written, role);
+    const given = withRole(written, await installedRole(api));
     refuseForRole(given, flags);
     const neighbour = installs(given, 'mainInterface') ? undefined : await planBesideNeighbour(api, found, given);
     const flannel = flags.fromFlannel === true ? await planBesideFlannel(api, found, given) : undefined;
@@ -136,9 +135,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     refuseFailures(findings, flags);
     const patience = { seconds: flags.timeout, signal };
     if (flannel !== undefined) await confineFlannel(api, flannel, patience);
-    const survey =
-      neighbour &&
-      (await surveyNodes(api, facts, { settings, installed: role && installed, force: flags.force }, patience));
+    const survey = neighbour && (await surveyNodes(api, facts, { settings, installed, force: flags.force }, patience));
     for (const { level, message } of survey?.findings ?? []) progress(level, message);
     findings.push(...(survey?.findings ?? []));
     refuseFailures(findings, flags);
@@ -288,8 +285,15 @@ async function completed(
   // In a values file, too, a selector alone ends the choice by names.
   const selection =
     given.ovn?.databaseSelector && !given.ovn.databaseNodes ? { databaseSelector: given.ovn.databaseSelector } : {};
-  const versioned = merged(firstOvnVersion(last, given, facts.networkConfig), all);
-  const ovn = chooseOvn({ ...selection, ...flags }, versioned, facts.nodes, facts.networkConfig);
+  // The NetworkConfig outlives a deleted namespace, and then names databases that are gone.
+  const hasLostOvn = flags.ovn === 'bundled' && (await api.find(namespaces, systemNamespace)) === undefined;
+  const versioned = merged(firstOvnVersion(last, given, hasLostOvn ? undefined : facts.networkConfig), all);
+  const ovn = chooseOvn(
+    { ...selection, ...flags },
+    versioned,
+    facts.nodes,
+    hasLostOvn ? undefined : facts.networkConfig,
+  );
   const database = facts.networkConfig ? {} : { networkConfig: { database: bundledDatabase } };
   const settings = ovn === undefined ? all : { ...merged(all, database), ovn };
   // Where another program serves Services, the ClusterIP works, and leads to all API servers.

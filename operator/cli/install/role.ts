@@ -47,6 +47,7 @@ export function refuseForRole(settings: InstallSettings, flags: OvnFlags): void 
     [datapath === 'userspace', 'userspaceDatapath', 'the userspace datapath'],
     [flags.fromFlannel === true, 'move', '--from-flannel'],
     [settings.networkConfig?.hybridOverlay !== undefined, 'hybridOverlay', 'networkConfig.hybridOverlay'],
+    [settings.networkConfig?.misplacedPods === 'Evict', 'eviction', 'networkConfig.misplacedPods: Evict'],
   ];
   for (const [isWanted, feature, subject] of requests) {
     const refusal = isWanted && roleRefusal(roleOfSettings(settings), feature, subject);

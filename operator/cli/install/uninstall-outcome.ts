@@ -1,4 +1,4 @@
-/** What the Job of the uninstallation has left behind. Its pod writes one sentence for each thing into its termination message. */
+/** What the Job of the uninstallation has left behind. Its pod writes a JSON list of sentences into its termination message. */
 import { systemNamespace } from '../../../src/api/index.ts';
 import { pods } from '../../../src/kube/built-in.ts';
 import { removalName } from '../../install/removal.ts';
@@ -9,5 +9,5 @@ import { reached } from '../cluster/temporary-pods.ts';
 export async function leftByJob(api: Pick<Api, 'listAll'>): Promise<readonly string[]> {
   const selection = { namespace: systemNamespace, labelSelector: `batch.kubernetes.io/job-name=${removalName}` };
   const pod = (await api.listAll<PodState>(pods, selection)).find(reached.succeeded);
-  return pod?.status?.containerStatuses?.[0]?.state?.terminated?.message?.match(/.+/g) ?? [];
+  return JSON.parse(pod?.status?.containerStatuses?.[0]?.state?.terminated?.message || '[]') as readonly string[];
 }

@@ -32,22 +32,31 @@ import { merged, settingsOfFlags, type ValueFlags } from './values.ts';
 
 /** The flags of `subnetes uninstall`. */
 export interface UninstallFlags extends ClusterFlags, ValueFlags {
+  readonly force?: boolean;
   readonly yes?: boolean;
   readonly timeout: number;
   readonly output: Format;
 }
+
+const withoutCleaning =
+  'a node that was not cleaned starts no pod in the namespaces that had NetworkAttachments. To end that at once, delete the files in subnetes.d in its CNI configuration folder';
 
 /** Runs the command. @throws UsageError, KubeError */
 export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Promise<void> {
   const api = new Api(await connectionOf(flags));
   try {
     const system = await api.find(resourceOf(namespaceObject), systemNamespace);
+    const role = await installedRole(api);
     if (system === undefined) {
+      if (role && installs({ role }, 'dropIn'))
+        throw new UsageError(
+          `namespace ${systemNamespace} was deleted, so the nodes were not cleaned: run "subnetes install --force" with the flags of your installation, including --ovn, and then uninstall again. Until then, ${withoutCleaning}`,
+        );
       progress('ok', `Subnetes is not installed in this cluster (${api.server})`);
       return result(flags.output, { removed: false }, '');
     }
     api.retries = new Retries(flags.timeout, signal);
-    const settings = withRole(merged(await settingsInForce(api), settingsOfFlags(flags)), await installedRole(api));
+    const settings = withRole(merged(await settingsInForce(api), settingsOfFlags(flags)), role);
     const ownsNetwork = installs(settings, 'mainInterface');
     const all = await api.listAll<NodeObject>(nodes);
     const allAreForeign = all.length > 0 && !all.some(isOwn);
@@ -56,7 +65,12 @@ export async function uninstall(flags: UninstallFlags, signal: AbortSignal): Pro
       : all.every(isOwn)
         ? 'every pod'
         : 'every pod that is not on a foreign node';
-    await confirm(api, flags, ownsNetwork ? `${victims} loses its network` : await listAttachedPods(api), signal);
+    await confirm(
+      api,
+      flags,
+      ownsNetwork ? `${victims} loses its network` : await listAttachedPods(api, flags.force),
+      signal,
+    );
     await (allAreForeign ? removeOwnObjects(api, settings) : cleanUp(api, settings, flags.timeout * 1000, signal));
     await removeTheRest(api, settings, signal);
     const hasFlannel = ownsNetwork && (await releaseFlannel(api, { seconds: flags.timeout, signal }));
@@ -155,6 +169,7 @@ async function cleanUp(api: Api, settings: InstallSettings, timeoutMs: number, s
   const left = await leftByJob(api);
   for (const sentence of left) progress('warning', sentence);
   if (left.length === 0) progress('ok', 'nodes and databases are clean');
+  else if (installs(settings, 'dropIn')) progress('warning', withoutCleaning);
 }
 
 /** In the place of the Job, if no node can run it. No controller runs then either. */

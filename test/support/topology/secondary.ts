@@ -89,9 +89,7 @@ export const refusedRequests: readonly RefusedRequest[] = [
     '-NetworkAttachment/t/fast',
     'NetworkAttachment t/fast {podSelector: {matchLabels: {app: fast}}, interface: net1, subnet: lan, device: {resource: example.org/vf}}',
   ),
-  ...['kube-system', 'subnetes-system'].map((namespace) =>
-    request(inSystem(namespace), /provision: OnRequest/, inSystem(namespace, 'provision: OnRequest')),
-  ),
+  request(inSystem('kube-system'), /provision: OnRequest/, inSystem('kube-system', 'provision: OnRequest')),
   request([service(), attachment('services: [db]')], /service-proxy-name: subnetes/, `${service()} ${ownLabel}`),
   request(
     'SecurityGroup t/a {podSelector: {}, interfaces: [eth0]}',

@@ -1,14 +1,24 @@
 /** The pods that an uninstallation beside another network plugin affects. */
+
 import { type IP, kinds, type NetworkAttachment } from '../../../../src/api/index.ts';
-import { counted } from '../../../../src/preview/words.ts';
+import { counted, some } from '../../../../src/preview/words.ts';
 import type { Api } from '../../cluster/api.ts';
-import { isReserved } from '../../cluster/pod-interfaces.ts';
+import { attachmentIn, isReserved } from '../../cluster/pod-interfaces.ts';
+import { UsageError } from '../../errors.ts';
 import { progress } from '../../report.ts';
 
 const MAX_LISTED_PODS = 50;
 
-/** Prints the pods that have interfaces of Subnetes. @returns the end of the sentence that asks for confirmation */
-export async function listAttachedPods(api: Pick<Api, 'listAll'>): Promise<string> {
+/**
+ * Prints the pods that have interfaces of Subnetes.
+ * @returns the end of the sentence that asks for confirmation
+ * @throws UsageError for pods that could not be deleted afterwards
+ */
+export async function listAttachedPods(api: Pick<Api, 'listAll'>, force?: boolean): Promise<string> {
+  const onRequest = (await api.listAll<NetworkAttachment>(kinds.NetworkAttachment))
+    .filter(({ spec }) => spec.provision === 'OnRequest')
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
+  const ofMultus = new Set<string>();
   const interfaces = new Map<string, readonly string[]>();
   for (const ip of await api.listAll<IP>(kinds.IP)) {
     const { metadata, spec, status } = ip;
@@ -16,15 +26,14 @@ export async function listAttachedPods(api: Pick<Api, 'listAll'>): Promise<strin
     if (!pod || !spec.interface || spec.floating || !(status?.node ?? spec.node) || isReserved(ip)) continue;
     const key = `${metadata.namespace}/${pod}`;
     interfaces.set(key, [...(interfaces.get(key) ?? []), spec.interface]);
+    if (onRequest.includes(`${metadata.namespace}/${attachmentIn(ip)?.name}`)) ofMultus.add(key);
   }
   const lines = [...interfaces].map(([pod, names]) => `pod ${pod} loses ${names.join(', ')}`).sort();
   for (const line of lines.slice(0, MAX_LISTED_PODS)) progress('warning', line);
   if (lines.length > MAX_LISTED_PODS) progress('warning', '"kubectl get ips.subnetes.io -A" lists the other pods');
-  const attachments = await api.listAll<NetworkAttachment>(kinds.NetworkAttachment);
-  if (lines.length > 0 && attachments.some(({ spec }) => spec.provision === 'OnRequest'))
-    progress(
-      'warning',
-      'first stop the pods and virtual machines that got their interfaces through Multus, because Multus needs the CNI plugin of Subnetes to delete them',
+  if (ofMultus.size > 0 && force !== true)
+    throw new UsageError(
+      `nothing was changed: first stop ${some([...ofMultus], 10)}. These pods got an interface through Multus, which needs the CNI plugin of Subnetes to delete them; --force uninstalls all the same`,
     );
   return `removes additional interfaces from ${counted(lines.length, 'pod')}. All pods keep eth0`;
 }

@@ -1,9 +1,11 @@
 /** Runs a short-lived pod on each node, which looks for taken ports, another Open vSwitch, and the folders of the other network plugin. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { systemNamespace } from '../../../../src/api/index.ts';
-import { namespaces, v1Type } from '../../../../src/kube/built-in.ts';
+import { daemonSets, namespaces, v1Type } from '../../../../src/kube/built-in.ts';
 import type { Manifest } from '../../../install/manifest.ts';
 import { installation } from '../../../install/objects.ts';
+import { ovnPrograms } from '../../../install/ovn.ts';
 import { pathsOf } from '../../../install/programs.ts';
 import { defaultImage, type InstallSettings } from '../../../install/settings.ts';
 import type { Api } from '../../cluster/api.ts';
@@ -27,8 +29,8 @@ const MAX_PARALLEL_PODS = 50;
 /** What the command is about to install. */
 interface Intent {
   readonly settings: InstallSettings;
-  /** The settings of the present installation, if there is one. */
-  readonly installed: InstallSettings | undefined;
+  /** The settings of the present installation; empty if there is none. */
+  readonly installed: InstallSettings;
   readonly force: boolean | undefined;
 }
 
@@ -39,9 +41,14 @@ interface Intent {
 export async function surveyNodes(
   api: Api,
   facts: ClusterFacts,
-  { settings, installed, force }: Intent,
+  { settings, installed: recorded, force }: Intent,
   patience: Patience,
 ): Promise<NeighbourPlan> {
+  // A restore can bring back settings of which nothing runs on these nodes.
+  const running = await Promise.all(
+    ['agent', ovnPrograms.openVSwitch].map((name) => api.find(daemonSets, name, systemNamespace)),
+  );
+  const installed = running.some(Boolean) ? recorded : undefined;
   const nodes = facts.nodes.filter((node) => isOwn(node) && isReady(node));
   const stored = { networkConfig: facts.networkConfig ?? {} } as InstallSettings;
   const newPorts = (node: NodeObject): readonly string[] => {

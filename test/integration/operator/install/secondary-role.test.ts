@@ -37,7 +37,8 @@ describe('an installation in the role Secondary', function () {
   before(async () => {
     server = await ApiServer.start();
     await helm('install', 'subnetes', chart, '--create-namespace', '--set=role=secondary');
-    await server.kubectl(['wait', '--for=condition=Established', 'crd/networkconfigs.subnetes.io']);
+    const configs = '/apis/subnetes.io/v1alpha1/networkconfigs';
+    await eventually('the kind is served', 30, async () => (await server.request('GET', configs)).status === 200);
     await eventually('the policy is in effect', 30, async () => guard.test(await tryApplying(plain[0]!).catch(String)));
   });
   after(() => server?.stop());
@@ -47,6 +48,7 @@ describe('an installation in the role Secondary', function () {
     await assert.rejects(upgrade(...ranges), /set role to Secondary/);
     await assert.rejects(upgrade('--set=role=Secondary', ranges[0]!), /set networkConfig.podCidrs and/);
     await assert.rejects(upgrade('--set=role=Secondary,ovn.datapath=Userspace'), /module openvswitch/);
+    await assert.rejects(upgrade('--set=role=Secondary,networkConfig.misplacedPods=Evict'), /Evict is not supported/);
   });
 
   it('refuses the programs and the NetworkConfig of plain manifests, but not workloads of others', async () => {
@@ -93,7 +95,7 @@ describe('an installation in the role Secondary', function () {
     assert.equal(await patch({ status: { conditions: [{ type: 'NetworkUnavailable', status: 'True' }] } }), 403);
     const rights = await asController('auth', 'can-i', '--list');
     assert.match(rights, /^services .*\[get list watch\]/m);
-    assert.doesNotMatch(rights, /eviction|clusternetworkpolicies\S*status/);
+    assert.doesNotMatch(rights, /eviction|(clusternetworkpolicies|serviceimports)\S*status/);
   });
 
   it('keeps its role after helm uninstall, for the command and for Helm', async () => {

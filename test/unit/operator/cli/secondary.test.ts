@@ -1,4 +1,5 @@
 // What "subnetes install --secondary" concludes from a cluster. test/neighbours/beside installs beside real plugins.
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,7 @@ import { embedded } from '../../../../operator/cli/embedded.ts';
 import { settingsObject } from '../../../../operator/cli/install/installed-settings.ts';
 import { preflight } from '../../../../operator/cli/install/preflight.ts';
 import { installedRole, refuseForRole, withRole } from '../../../../operator/cli/install/role.ts';
+import { listAttachedPods } from '../../../../operator/cli/install/secondary/attached-pods.ts';
 import { planBesideNeighbour } from '../../../../operator/cli/install/secondary/neighbour.ts';
 import { candidateFolders, judgeSurveys } from '../../../../operator/cli/install/secondary/survey-findings.ts';
 import type { Manifest } from '../../../../operator/install/manifest.ts';
@@ -42,7 +44,11 @@ const daemonSet = (name: string, pod = {}) =>
 
 const factsOf = (objects: readonly Manifest[], nodes = [node()]) =>
   ({
-    ...{ version: 'v1.34.0', nodes, dnsServices: [], podCidrs: [], serviceCidrs: ['10.96.0.0/16'] },
+    version: 'v1.34.0',
+    nodes,
+    dnsServices: [],
+    podCidrs: [],
+    serviceCidrs: ['10.96.0.0/16'],
     daemonSets: objects.map(({ metadata }) => `net/${metadata.name}`),
   }) as never;
 
@@ -126,6 +132,22 @@ describe('the other network plugin', () => {
   it('must exist, and needs a recent runtime or Multus', async () => {
     const found = problems(await plan([], { podCidrs }, [node('containerd://1.7.24', 'False')]));
     assert.match(found, /^error: no node is Ready.*\nwarning: .*only through Multus/);
+  });
+});
+
+describe('the uninstallation beside another plugin', () => {
+  const listing = (provision: string, force = false) => {
+    const spec = { interface: 'net1', node: 'n1', target: { kind: 'Pod', name: 'vm' }, attachment: { name: 'lan' } };
+    return listAttachedPods(
+      apiWith([object('IP', 'vm', { spec }), object('NetworkAttachment', 'lan', { spec: { provision } })]),
+      force,
+    );
+  };
+
+  it('refuses while a pod has an interface through Multus, unless it is forced', async () => {
+    await assert.rejects(listing('OnRequest'), /first stop net\/vm/);
+    assert.match(await listing('OnRequest', true), /from 1 pod/);
+    assert.match(await listing('WithPod'), /from 1 pod/);
   });
 });
 
