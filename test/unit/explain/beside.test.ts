@@ -3,12 +3,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { checksOf } from '../../../operator/cli/check/checks.ts';
 import { testRanges } from '../../../operator/cli/check/test-network.ts';
+import { installedRole } from '../../../operator/cli/cluster/installed-role.ts';
 import { whyText } from '../../../operator/cli/commands/why.ts';
 import { receivingInterface } from '../../../operator/cli/trace/vpc-ends.ts';
 import { workloads } from '../../../src/explain/page/workloads.ts';
 import { Names } from '../../../src/explain/trace/names.ts';
 import { packetOf } from '../../../src/explain/trace/packet.ts';
 import { why } from '../../../src/explain/why.ts';
+import { KubeError } from '../../../src/kube/index.ts';
 import { refusableFeatures } from '../../../src/model/role.ts';
 import { plan } from '../../../src/preview/plan/plan.ts';
 import { History, sketch } from '../../support/topology/history.ts';
@@ -122,6 +124,23 @@ describe('the commands beside another network plugin', () => {
       'Service t/db {selector: {app: db}, ports: [{port: 80}]} with {labels: {service.kubernetes.io/service-proxy-name: subnetes}}';
     assert.match(planned(service).notes?.join() ?? '', /without spec\.selector/);
     assert.match(said(cluster().apply(service), 'Service/t/db'), /NotPrimary/);
+  });
+
+  it("a team's commands take the role from its pods and IPs", async () => {
+    const running = { spec: {}, status: { phase: 'Running', podIPs: [{ ip: '10.244.0.2' }] } };
+    const forbidden = Object.assign(Object.create(KubeError.prototype), { status: 403 });
+    const roleWith = (pods: readonly object[], ...interfaces: string[]) => {
+      const ips = interfaces.map((name) => ({ spec: { interface: name, node: 'n1' } }));
+      const api = {
+        find: () => Promise.reject(forbidden),
+        listAll: async ({ kind }: { kind: string }) => (kind === 'Pod' ? pods : ips),
+      };
+      return installedRole(api as never, 't');
+    };
+    assert.equal(await roleWith([running], 'net1'), 'Secondary');
+    assert.equal(await roleWith([running]), 'Secondary');
+    assert.equal(await roleWith([running], 'net1', 'eth0'), 'Primary');
+    assert.equal(await roleWith([{ spec: {}, status: { phase: 'Pending' } }], 'net1'), 'Primary');
   });
 
   it('topology shows a pod in the Subnet of each interface', () => {
