@@ -11,6 +11,7 @@ import {
   upBeside,
 } from '../../support/bed/beside.ts';
 import type { Cluster, RunningPod } from '../../support/bed/cluster.ts';
+import { callCni, readNetwork } from '../../support/bed/cni-call.ts';
 import { nodeGateway, publicHost, untilAnswers } from '../../support/bed/twin-tenants.ts';
 import { endpointSlices, service, vpc } from '../../support/expect/objects.ts';
 import { assertBlocked, tcp } from '../../support/packets/blocked.ts';
@@ -101,7 +102,10 @@ describe('a node beside another network plugin', function () {
     await cluster.apply(vpc('red', { clusterServices, allowedPrivateCidrs: ['0.0.0.0/0', '::/0'] }));
     const ways = {
       n1: [redSubnet({ egress: { mode: 'Distributed' } })],
-      n2: [redSubnet(), nodeGateway('red', 'red', { replicas: 1, preferredNodes: ['n2'] })],
+      n2: [
+        redSubnet({ egress: { mode: 'Centralized', gateways: ['red'] } }),
+        nodeGateway('red', 'red', { replicas: 1, preferredNodes: ['n2'] }),
+      ],
     };
     for (const [node, objects] of Object.entries(ways)) {
       await cluster.apply(...objects);
@@ -131,6 +135,43 @@ describe('a node beside another network plugin', function () {
     assert.deepEqual([(await addressesOn(pod)).length, (await addressesOn(pod, 'net2')).length], [2, 1]);
   });
 
+  it('releases a port when its link disappears', async () => {
+    const pod = await run('cut', 'db');
+    const hasPort = async () => (await cluster.bed.node('n1').vsctl('list', 'Interface')).includes('shop/cut');
+    assert.ok(await hasPort());
+    await pod.from('ip', ['link', 'delete', 'net1']);
+    await eventually('the port is gone', 5, async () => !(await hasPort()));
+  });
+
+  it('changes nothing in a repeated ADD', async () => {
+    const pod = await run('again', 'db');
+    const { binDirectory, confDirectory, netns: nodeNetns } = cluster.bed.node('n1');
+    const network = readNetwork(confDirectory)!;
+    const { containerId, result } = cluster.runners.get('n1')!.sandbox('shop', 'again');
+    const args = { K8S_POD_NAMESPACE: 'shop', K8S_POD_NAME: 'again', K8S_POD_UID: pod.uid };
+    const sandbox = { containerId, netns: `/run/netns/${pod.netns}`, ifName: 'eth0', args };
+    const state = async () =>
+      (await pod.from('sh', ['-c', 'ip -4 address; ip rule; ip -4 route show table all'])).stdout;
+    const before = await state();
+    const dropIn = { ...network, plugins: network.plugins.slice(1) };
+    assert.deepEqual(await callCni({ binDirectory, nodeNetns }, dropIn, 'ADD', sandbox, result), result);
+    assert.equal(await state(), before);
+  });
+
+  it('leaves a NIC with an address alone, and names a routed uplink so that Calico skips it', async () => {
+    await shell('ip link add storage type veth peer name storage-peer; ip address add 192.0.2.77/24 dev storage');
+    const network = (name: string, uplink: object) => ({
+      ...vpc(name, { uplinks: [uplink] }),
+      kind: 'ProviderNetwork',
+    });
+    await cluster.apply(network('storage', { interface: 'storage' }), network('routed', { routed: true }));
+    const field = (name: string, key: string) => `jsonpath={.status.providerNetworks[?(@.name=="${name}")].${key}}`;
+    await cluster.wait('vnode/n1', `${field('storage', 'state')}=InterfaceInUse`);
+    assert.match(await shell('ip address show storage'), /192\.0\.2\.77/);
+    await cluster.wait('vnode/n1', `${field('routed', 'state')}=Ready`);
+    assert.match(await shell('ip -br link'), /^cnir[0-9a-f]{11}@/m);
+  });
+
   it('changes nothing when its agent is started in the primary role', async () => {
     await cluster.agents.get('n1')!.kill();
     const agent = await cluster.bed.startAgent('n1', { args: ['--role=Primary'] });
@@ -140,15 +181,14 @@ describe('a node beside another network plugin', function () {
     );
     assert.deepEqual(await readdir(cluster.bed.node('n1').confDirectory), [referenceFile, 'reference', 'subnetes.d']);
     assert.doesNotMatch(await shell('nft list tables; ss -Hltn'), /subnetes-services|:10256/);
+    assert.equal((await agent.stop()).code, 0);
   });
 
   it('lets pods that are not selected start without the controller and Open vSwitch', async () => {
-    await Promise.all([
-      cluster.controller.kill(),
-      cluster.agents.get('n1')!.kill(),
-      cluster.bed.node('n1').kill('ovsdb-server'),
-    ]);
-    cluster.agents.set('n1', await cluster.bed.startAgent('n1'));
+    await Promise.all([cluster.controller.kill(), cluster.agents.get('n1')!.kill()]);
+    // The bed's own ovsdb-server must go on running: on the userspace datapath, the node reaches the API server through a bridge.
+    const args = [`--ovs=unix:${cluster.bed.node('n1').directory}/missing.sock`];
+    cluster.agents.set('n1', await cluster.bed.startAgent('n1', { args }));
     await run('plain', 'other');
     await cluster.createPod('waits', { namespace: 'shop', node: 'n1', labels: { app: 'db' } });
     await awaitWarning(cluster, 'waits', /Open vSwitch/);

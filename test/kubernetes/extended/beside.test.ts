@@ -187,6 +187,8 @@ describe('the drop-in file on real nodes', function () {
   it('has no drop-in if containerd does not look in the folder, although the other plugin is there too', async () => {
     const wrong = join(n1.directory, 'wrong-bin');
     await mkdir(wrong);
+    // The machine has a /run of its own, and its containerd listens elsewhere.
+    await n1.machine!.exec('ln', ['-s', join(n1.directory, 'containerd.sock'), '/run/containerd/containerd.sock']);
     await copyFile(join(n1.binDirectory, 'ptp'), join(wrong, 'ptp'));
     await cluster.agents.get('n1')!.kill();
     await rm(join(n1.binDirectory, 'subnetes'));
