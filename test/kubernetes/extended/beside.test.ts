@@ -123,6 +123,12 @@ describe('the drop-in file on real nodes', function () {
     await cluster.deletePod('all', 'shop');
   });
 
+  it('connects many selected pods that start at once', async () => {
+    const pods = await Promise.all(Array.from({ length: 15 }, (_, index) => cluster.runPod(`many-${index}`, selected)));
+    for (const { from } of pods) await assertReaches(from, inVpc[0]!);
+    await cluster.kubectl('delete', 'pods', '-n', 'shop', ...pods.map(({ name }) => name));
+  });
+
   it('holds up only selected pods while the agent is frozen or killed', async () => {
     await cluster.runPod('doomed', selected);
     const agent = cluster.agents.get('n1')!;
