@@ -24,6 +24,7 @@
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
+//   beside        BESIDE_LONE_PODS=3 one by one, and BESIDE_BURST=10 at once, in BESIDE_ROUNDS=3
 //   kernel-path   DATA_POLICIES=100;  DATA_SECONDS=1 of TCP for each path, in DATA_ROUNDS=3, in a guest
 //   flows         FLOW_SECONDS=2 of new connections in FLOW_ROUNDS=5;  FLOOD=50000 connections a second
 //   encryption    ENCRYPTION_SECONDS=3 of TCP in ENCRYPTION_ROUNDS=5, in a guest;  KEY_CHANGES=10 beside AGENTS=200,2000 nodes
@@ -32,6 +33,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { agents } from './agents.ts';
+import { beside } from './beside.ts';
 import { change } from './change.ts';
 import { claims } from './claims.ts';
 import { removeBenchCluster } from './cluster.ts';
@@ -72,6 +74,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   'node-ports': { title: 'What node ports cost', measure: nodePorts },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
+  beside: { title: 'Unrelated pods beside another network plugin', measure: beside },
   'kernel-path': { title: "Packets on the kernel's datapath", measure: kernelPath },
   flows: { title: 'Watching flows', measure: flows },
   encryption: { title: 'Encryption between nodes', measure: encryption },
@@ -91,6 +94,7 @@ const mainItems: readonly ItemName[] = [
   'node-services',
   'first-packet',
   'pod-start',
+  'beside',
   'kernel-path',
   'dpdk',
 ];

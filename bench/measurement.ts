@@ -17,6 +17,7 @@ export const itemNames = [
   'node-ports',
   'first-packet',
   'pod-start',
+  'beside',
   'kernel-path',
   'flows',
   'encryption',

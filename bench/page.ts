@@ -33,6 +33,12 @@ const sections: Readonly<Record<string, readonly Paragraph[]>> = {
       text: ({ ours, baseline, size }) =>
         `When ${size('BURST')} pods were created at once, the last pod was Ready after **${ours}** with Subnetes, and after ${baseline} with the reference plugins.`,
     },
+    {
+      item: 'beside',
+      what: /^An unrelated pod/,
+      text: ({ ours, baseline }) =>
+        `When Subnetes ran beside the reference plugins, a pod in a namespace without NetworkAttachments was Ready after **${ours}**. In the same run, such a pod was Ready after ${baseline} without Subnetes.`,
+    },
   ],
   'How fast is the traffic?': [
     {

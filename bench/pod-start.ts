@@ -79,7 +79,7 @@ async function useReferencePlugins(cluster: Cluster): Promise<void> {
 }
 
 /** The kubelet looks at its containers once a second. So the pods begin at evenly spread parts of a second. */
-async function meanOfLonePods(cluster: Cluster, count: number): Promise<number> {
+export async function meanOfLonePods(cluster: Cluster, count: number): Promise<number> {
   let sum = 0;
   for (let index = 0; index < count; index++) {
     await delay((index * 1000) / count);
@@ -89,7 +89,7 @@ async function meanOfLonePods(cluster: Cluster, count: number): Promise<number> 
 }
 
 /** Seconds from the creation of so many pods until the last is Ready. Returns when they are gone again. */
-async function startPods(cluster: Cluster, count: number, whenReady = (): void => {}): Promise<number> {
+export async function startPods(cluster: Cluster, count: number, whenReady = (): void => {}): Promise<number> {
   const { api } = cluster.bed.kube;
   const readyAt = new Map<string, number>();
   const present = new Set<string>();
