@@ -2,6 +2,7 @@
 // `nft` and their like.
 import { EventEmitter } from 'node:events';
 import { type Duplex, PassThrough } from 'node:stream';
+import type { LinkRequest } from '../../../operator/agent/pods/link-program.ts';
 import { ownWriteTable } from '../../../src/kernel/marks.ts';
 import type { Process, Time } from './time.ts';
 import { WireGuard } from './wireguard.ts';
@@ -187,6 +188,7 @@ export class Host {
   }
 
   #execute(file: string, args: readonly string[], input: string): string {
+    if (file.endsWith('/cni') && args[0] === 'link') return this.#podLink(JSON.parse(input) as LinkRequest);
     if (file === 'nsenter') {
       const [path = '', program = '', ...rest] = args;
       const namespace = path.startsWith('--net=') ? path.slice('--net='.length) : '';
@@ -195,6 +197,22 @@ export class Host {
       return program === 'ip' ? this.#ip(rest, input, namespace) : this.#other(program, rest, input);
     }
     return file === 'ip' ? this.#ip(args, input, '') : this.#other(file, args, input);
+  }
+
+  /** As operator/cni/link.go. */
+  #podLink({ netns, ifname, hostInterface, mac, mtu, cidrs, defaultGateways }: LinkRequest): string {
+    if (!this.namespaces.has(netns)) throw new Failure(`cannot enter the network namespace ${netns}`);
+    const inPod = [
+      'link set lo up',
+      `link add ${ifname} mtu ${mtu} address ${mac} type veth peer name ${hostInterface} mtu ${mtu} netns /proc/${process.pid}/ns/net`,
+      ...cidrs.map((cidr) => `address add ${cidr} dev ${ifname}`),
+      `link set ${ifname} up`,
+      ...defaultGateways.map(
+        (via) => `route replace ${via.includes(':') ? '::' : '0.0.0.0'}/0 via ${via} dev ${ifname}`,
+      ),
+    ];
+    this.#ip(['-batch'], inPod.join('\n'), netns);
+    return this.#ip(['link', 'set', hostInterface, 'up'], '', '');
   }
 
   #other(file: string, args: readonly string[], input: string): string {
