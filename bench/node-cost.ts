@@ -165,6 +165,9 @@ async function startNode(bed: Bed, name: string): Promise<RealNode> {
   const release =
     name === today ? {} : { bundle: join(await builtRelease(4, console.log, { images: false }), 'dist/agent.js') };
   const agent = await bed.startAgent(name, { ...(await installedAgent()), ...release });
+  // No kubelet runs here, and the controller doubts the agent of a node that is not ready.
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+  await bed.kube.api.call('PATCH', `/api/v1/nodes/${name}/status`, { status });
   const attacher = await Attacher.start(bed, name, await agent.ready(120));
   await eachOf(upTo(OWN_PODS - 1, String), 10, () => attacher.attach());
   return { agent, attacher, address: (await attacher.attach()).address };

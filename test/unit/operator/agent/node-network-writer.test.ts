@@ -37,6 +37,39 @@ describe('NodeNetworkWriter', () => {
     });
   });
 
+  it("leaves the controller's AgentLost alone until the Node is ready, so that the two do not overwrite each other", async () => {
+    const time = new Time(1);
+    const fine = { status: 'True', reason: 'Fine', message: '' };
+    const verdicts = { Accepted: fine, ResolvedRefs: fine, Programmed: fine, Ready: fine };
+    const conditions = [{ type: 'Ready', status: 'Unknown', reason: 'AgentLost', message: '' }];
+    const object = { metadata: { name: 'n1', resourceVersion: '5', generation: 1 }, status: { conditions } };
+    let isNodeUnready = true;
+    let writes = 0;
+    const patch = async () => {
+      writes++;
+      return object;
+    };
+    await time.run(async () => {
+      const writer = new NodeNetworkWriter({
+        client: { patch } as unknown as KubeClient,
+        node: 'n1',
+        current: () => object as never,
+        nodeUid: () => undefined,
+        isNodeUnready: () => isNodeUnready,
+        report: () => ({ verdicts, status: {} }) as never,
+        log: silentLog,
+      });
+      writer.changed();
+      await time.sleep(2_000);
+      assert.equal(writes, 0);
+      isNodeUnready = false;
+      writer.changed();
+      await time.sleep(2_000);
+      assert.equal(writes, 1);
+      await writer.stop();
+    });
+  });
+
   it('writes once, and again when etcd was restored to the version before the write', async () => {
     const time = new Time(1);
     const writes: number[] = [];
