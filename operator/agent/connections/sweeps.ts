@@ -28,6 +28,7 @@ export type Sweep<Change> = (changes: readonly Change[], signal: AbortSignal) =>
 export class Sweeps<Change> {
   readonly #sweep: Sweep<Change>;
   readonly #log: Log;
+  readonly #quietPauseMs: number;
   readonly #stopping = new AbortController();
   #changes: { readonly change: Change; readonly at: number }[] = [];
   #timer: NodeJS.Timeout | undefined;
@@ -36,7 +37,9 @@ export class Sweeps<Change> {
   #pendingAt = Number.NEGATIVE_INFINITY;
   #running: Promise<void> | undefined;
 
-  constructor(sweep: Sweep<Change>, log: Log) {
+  /** @param quietPauseMs the shortest pause after a search that found nothing */
+  constructor(sweep: Sweep<Change>, log: Log, quietPauseMs = SHORT_PAUSE_MS) {
+    this.#quietPauseMs = quietPauseMs;
     this.#sweep = sweep;
     this.#log = log;
   }
@@ -78,7 +81,8 @@ export class Sweeps<Change> {
     this.#running = undefined;
     this.#dueAt = Number.POSITIVE_INFINITY;
     const isRecent = this.#changes.some(({ at }) => start - at < WINDOW_MS);
-    this.#restsUntil = end + Math.max(SHORT_PAUSE_MS, hasFound && isRecent ? 0 : REST_FACTOR * (end - start));
+    const shortestMs = hasFound ? SHORT_PAUSE_MS : this.#quietPauseMs;
+    this.#restsUntil = end + Math.max(shortestMs, hasFound && isRecent ? 0 : REST_FACTOR * (end - start));
     const windowMs = start - this.#pendingAt < AFTER_PENDING_MS ? LONGEST_WINDOW_MS : WINDOW_MS;
     this.#changes = this.#changes.filter(({ at }) => start - at < windowMs);
     const latest = this.#changes.at(-1);

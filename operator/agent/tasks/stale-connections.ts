@@ -21,7 +21,7 @@ import { datapathOf } from '../../../src/node/host/datapath.ts';
 import { ipBehindSandbox } from '../../../src/node/pods/sandbox-ip.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { SavedRules } from '../connections/saved-rules.ts';
-import { resultOf, Sweeps } from '../connections/sweeps.ts';
+import { resultOf, type Sweep, Sweeps } from '../connections/sweeps.ts';
 import { deleteEach, kernelConnections, switchConnections } from '../connections/tables.ts';
 import { flushConnections } from '../host/control-socket.ts';
 import { deleteFlows } from '../services/delete-flows.ts';
@@ -161,6 +161,9 @@ export function untranslatedPodFlows({ options, store, followed, log }: Core): T
 /** Stands for the endpoints that were removed while no agent ran. An attempt whose endpoint is only slow gets a new entry with its next SYN. */
 const anyEndpoint = '*';
 
+/** A large cluster removes endpoints all the time, and each search makes the kernel walk its whole table. Two searches still fit into ten seconds. */
+const ATTEMPTS_PAUSE_MS = 5_000;
+
 const connecting = ['--state', 'SYN_SENT'] as const;
 
 /**
@@ -171,7 +174,7 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
   let current: TcpEndpoints = [];
   /** The endpoints of the unanswered attempts in the last search, by connection. */
   let suspects: ReadonlyMap<string, string> = new Map();
-  const sweeps = new Sweeps<string>(async (endpoints, signal) => {
+  const sweep: Sweep<string> = async (endpoints, signal) => {
     const removed = new Set(endpoints);
     const isServed = (endpoint: string): boolean => entriesOf(current).some(([, each]) => each.has(endpoint));
     const seenBefore = suspects;
@@ -200,7 +203,8 @@ export function staleConnectionAttempts({ store, followed, log }: Core): Task {
     await deleteEach(inKernel.map(kernelSelector), (selector) => deleteFlows([...selector, ...connecting]), signal);
     await deleteEach(inSwitch.map(switchSelector), (selector) => flushConnections(datapath, selector), signal);
     return resultOf([...new Set(seen.values())], (endpoint) => removed.has(endpoint) && !isServed(endpoint));
-  }, log);
+  };
+  const sweeps = new Sweeps(sweep, log, ATTEMPTS_PAUSE_MS);
   followed.add(
     'TCP endpoints',
     (world) => world.derive(tcpEndpoints, ''),
