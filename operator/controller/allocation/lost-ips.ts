@@ -3,11 +3,14 @@
  * writes. The pod keeps the addresses of its interface, so the IP must be created with the same. They can be read from
  * the pod's port in OVN_Northbound, and the pod's status.
  */
+
 import { podNeed } from '../../../src/allocation/need.ts';
 import { apiVersion, type IPAttachment, labels } from '../../../src/api/index.ts';
 import type { KubeObject } from '../../../src/kube/index.ts';
-import { mainInterface } from '../../../src/model/addressing/pod-ip.ts';
+import { ipOfPod, mainInterface } from '../../../src/model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../../src/model/facts.ts';
+import { portName } from '../../../src/model/port-names.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { formatAddress, parseAddress } from '../../../src/net/address.ts';
 import { contains } from '../../../src/net/cidr.ts';
@@ -45,7 +48,14 @@ export function ipsOfOrphanedPorts(store: Store<Inputs>, database: OvsdbClient, 
   return [...store.keys('Pod')].flatMap((key) => {
     const pod = store.world.get('Pod', key);
     const found = pod && orphans.get(pod.meta.uid);
-    return found && podNeed(store.world, key).kind === 'create' ? ipsOf(pod, found) : [];
+    if (!found) return [];
+    if (podNeed(store.world, key).kind === 'create') return ipsOf(pod, found);
+    if (pod.terminal || hasFeature(store.world, 'mainInterface')) return [];
+    // A pod keeps an interface that no NetworkAttachment gives it any more. Without an IP of eth0, only the port records that.
+    const isInUse = (lost: LostIP): boolean =>
+      store.world.get('Port', portName(pod.meta.namespace, lost.name))?.up === true &&
+      ipOfPod(store.world, pod.meta, lost.interface) === undefined;
+    return ipsOf(pod, found.filter(isInUse));
   });
 }
 

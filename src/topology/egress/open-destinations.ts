@@ -7,7 +7,7 @@ import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { otherPluginCidrs } from '../../model/role.ts';
-import { type Cidr, everything, gaps, isInRanges, parseCidrs, type Range, without } from '../../net/cidr.ts';
+import { type Cidr, everything, gaps, isInRanges, isWithin, parseCidrs, type Range, without } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import { asNetwork } from '../../net/text.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
@@ -118,6 +118,13 @@ export function whyClosed(world: World<Inputs>, vpc: string, address: string): s
   if (closed) return `${address} is ${closed.what}, so it is always closed.`;
   if (!isInRanges(unlistedRanges(world, vpc), address)) return undefined;
   return `${address} is in a private range or in a network of the nodes. The network admin can open it with allowedPrivateCidrs.`;
+}
+
+/** A sentence about an entry of `allowedPrivateCidrs` that lies in the other plugin's pod range, as is common in clouds; else empty. */
+export function ineffectiveAllowance(world: World<Inputs>, { spec }: Inputs['Vpc']): string {
+  const entry = spec.allowedPrivateCidrs?.find((cidr) => otherPluginCidrs(world).some((pods) => isWithin(cidr, pods)));
+  if (entry === undefined) return '';
+  return `${entry} in allowedPrivateCidrs stays closed, because it is in the pod range of the other network plugin. Let pods reach it through eth0, or narrow spec.podCidrs of the NetworkConfig.`;
 }
 
 /** An eighth of the smallest connection table that an agent sets up. */

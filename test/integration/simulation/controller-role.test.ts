@@ -80,7 +80,7 @@ describe('simulated controllers in the secondary role', function () {
     assert.equal(accepted()?.reason, 'RoleMismatch');
     assert.match(accepted()!.message, /create it again with spec.role: Secondary/);
     call('DELETE', 'NetworkConfig default');
-    call('POST', 'NetworkConfig default {role: Secondary}');
+    call('POST', 'NetworkConfig default {role: Secondary, serviceCidrs: [10.96.0.0/16]}');
     await cluster.time.sleep(40_000);
     assert.equal(accepted()?.status, 'True');
     assert.equal(ports().length, rows.length + 1, 'the router port of the new Subnet');
@@ -130,6 +130,21 @@ describe('simulated controllers in the secondary role', function () {
     await cluster.time.sleep(2_000);
     assert.equal(isAway(), undefined);
     assert.deepEqual(versions('Node'), before);
+  });
+
+  scenario('restore the lost IP of an interface that a pod has kept without its NetworkAttachment', async () => {
+    const addresses = () => [...cluster.api.all('IP').values()].map(({ spec }) => [spec.interface, spec.addresses]);
+    const before = addresses();
+    cluster.portsUp.add(names('IP')[0]!.replace('/', '.'));
+    // The model of OVN reports ports after a change of the database.
+    call('POST', subnet('more', '10.70.2.0/24'));
+    await cluster.time.sleep(5_000);
+    call('DELETE', 'NetworkAttachment default/lan');
+    for (const program of cluster.programs) cluster.kill(program);
+    cluster.loseIP('old');
+    assert.deepEqual(addresses(), []);
+    await cluster.time.sleep(60_000);
+    assert.deepEqual(addresses(), before);
   });
 
   scenario("move a running pod's reserve with its NetworkAttachment, and let the Subnets go", async () => {

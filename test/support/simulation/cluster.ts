@@ -64,6 +64,8 @@ export class Cluster {
   apiRuns = true;
   /** The `--role` of controllers that start from now on, and the role of the first NetworkConfig. */
   controllerRole: Role | undefined;
+  /** Logical ports that are up although no simulated node has them. */
+  readonly portsUp = new Set<string>();
   #isSettling = false;
   #foreignRows = '';
   readonly #hosts = new WeakMap<Process, Host>();
@@ -331,7 +333,7 @@ export class Cluster {
     this.#isSettling = true;
     const settle = (): void => {
       this.#isSettling = false;
-      this.#northd(new Set(this.nodes.flatMap((node) => node.settle())));
+      this.#northd(new Set([...this.portsUp, ...this.nodes.flatMap((node) => node.settle())]));
     };
     this.time.after(5 + this.time.random() * 30, settle, this.time.world);
   }

@@ -7,7 +7,10 @@ import { newChart, synthesize, threeTiers, workload } from '../../support/patter
 describe('a cdk8s program beside another network plugin', () => {
   function secondaryChart() {
     const chart = newChart();
-    new NetworkConfig(chart, 'config', { metadata: { name: 'default' }, spec: { role: 'Secondary' } });
+    new NetworkConfig(chart, 'config', {
+      metadata: { name: 'default' },
+      spec: { role: 'Secondary', serviceCidrs: ['10.96.0.0/16'] },
+    });
     enableChecks(chart);
     return chart;
   }

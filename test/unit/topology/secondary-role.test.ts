@@ -129,6 +129,17 @@ describe('beside another network plugin', () => {
     assert.match(linted(lines, 'Secondary').join('\n'), /^error NodeNetwork\/n1 NotPrimary: spec.dpdk[^\n]*$/);
   });
 
+  it("the other plugin's ranges must be known, are refused to routed networks, and stay closed", () => {
+    assert.match(linted(['NetworkConfig default {role: Secondary}']).join(), /^error .* spec.serviceCidrs is missing/);
+    const history = base.apply(
+      'ProviderNetwork routed {uplinks: [{routed: true}]}',
+      'Subnet routed {type: External, physical: {providerNetwork: routed}, cidrs: [10.244.1.0/24], gateways: [10.244.1.1]}',
+      'Vpc red {allowedPrivateCidrs: [10.244.9.0/24]}',
+    );
+    assert.match(history.says('Subnet/routed'), /^Overlap: .* spec.podCidrs/);
+    assert.match(history.says('Vpc/red'), /10.244.9.0.24 in allowedPrivateCidrs stays closed/);
+  });
+
   it('only selected pods get IPs, and a connected pod keeps its IP without the NetworkAttachment', () => {
     assert.deepEqual(ipsOf(base), ['t/db-net1']);
     assert.equal(ipStep(base.remove('NetworkAttachment/t/lan').now.world, 't/db-net1'), 'none');
