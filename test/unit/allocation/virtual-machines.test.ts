@@ -220,6 +220,9 @@ describe('the IP of a virtual machine', () => {
       { kind: 'Pod', name: 'p1' },
     ];
     for (const target of [vm, pod]) assert.match(ready(target, holder), /^MACUnavailable: .* is in use in Subnet web/);
+    const first = withSpec(ip(onFirst, { name: 'first' }), { addresses: ['10.1.0.8'] });
+    assert.match(ready(vm, first), /^NotRequested/);
+    assert.match(ready(vm, first, holder), /^MACUnavailable/, 'also once eth0 is connected');
     assert.match(ready(vm), /^WaitingForPort/, "a machine's IP is about to take a free MAC");
     assert.match(ready(pod), /^MACUnavailable: .* already has 0a:58/);
   });
