@@ -58,6 +58,8 @@ export async function installAll(cluster: Cluster, built: string): Promise<void>
   // The API server calls KubeVirt's webhooks at their pods' addresses.
   await routeToPods(bed, podCidrs);
   await cluster.apply(...clusterDns(bed.images.agnhost));
+  // This is kubeadm's request. Without one, emulated guests leave CoreDNS too little processor time to answer.
+  await cluster.kubectl('set', 'resources', '-n', 'kube-system', 'deployment/coredns', '--requests=cpu=100m');
   await shell(cluster, `${labelControlPlane}\nsubnetes install --datapath userspace --timeout 10m`);
   await installKubeVirt(cluster, built);
 }
