@@ -52,6 +52,8 @@ const features = {
   nodeSettings: { role: 'Primary' },
   /** The node's interfaces that have addresses are named cni…, so that Calico does not take one for the node's own. */
   cniLinkNames: { role: 'Secondary' },
+  /** The UDP ports of both Geneve and VXLAN are ours. Another plugin may use the one that our tunnels do not. */
+  allTunnelPorts: { role: 'Primary' },
   /** The agent may move a NIC that has an address or a master into a bridge. */
   sharedUplinks: { role: 'Primary', instead: 'Use a NIC or a VLAN interface that has no address and no master.' },
   subnetSelection: {

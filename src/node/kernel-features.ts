@@ -8,6 +8,7 @@ import type { Derivation, World } from '../store/store.ts';
 import { attachmentsKernel, mirrorsKernel } from './attachments/kernel.ts';
 import { bgpKernel } from './bgp/kernel.ts';
 import { borderKernel } from './clusters/kernel.ts';
+import { foreignPodsKernel } from './egress/forged-tunnels.ts';
 import { egressKernel } from './egress/kernel.ts';
 import { podRoutesKernel } from './egress/pod-routes-kernel.ts';
 import { encryptedRoutesKernel, guardKernel, routesOwner, wireGuardKernel } from './encryption/kernel.ts';
@@ -61,6 +62,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'services', kernel: servicesKernel, needs: 'serviceProxy' },
   { name: 'reply-paths', kernel: replyPathsKernel, needs: 'serviceProxy', note: String },
   { name: 'unserved-addresses', kernel: unservedAddressesKernel, needs: 'serviceProxy', note: String },
+  { name: 'forged-tunnels', kernel: foreignPodsKernel },
   { name: 'tunnels', kernel: tunnelsKernel, isLocal: true },
   { name: 'attachments', kernel: attachmentsKernel },
   { name: 'node-links', kernel: nodeLinksKernel },

@@ -31,14 +31,16 @@ export class ChainedSandboxes implements Sandboxes {
   }
 
   async addChained(request: AddRequest, signal: AbortSignal): Promise<void> {
-    const { sandboxes, ports } = this.#options;
+    const { sandboxes, ports, assignments } = this.#options;
     const endsAt = performance.now() + ADD_LIMIT_MS;
     const added: AddRequest[] = [];
     try {
       // One after the other: of two routes to equal ranges, the kernel prefers the older.
       for (const ifname of await this.#awaitInterfaces(request.pod, signal)) {
         const each = { ...request, ifname };
-        if (ports.get(each)) continue;
+        // Multus may have given this name to another of our interfaces, which `add` refuses.
+        const assignment = assignments.of(request.pod, ifname);
+        if (assignment.state === 'assigned' && assignment.port === ports.get(each)?.port) continue;
         await sandboxes.add(each, signal, endsAt);
         added.push(each);
       }

@@ -1,5 +1,5 @@
 /** Asks containerd where it looks for CNI plugins. The gRPC libraries are as large as the rest of the agent, so import this file only when needed. */
-import { Client, credentials } from '@grpc/grpc-js';
+import { Client, credentials, status } from '@grpc/grpc-js';
 import { fromJSON, type ServiceDefinition } from '@grpc/proto-loader';
 
 /** What is read of cri-api/pkg/apis/runtime/v1/api.proto of Kubernetes. On the wire, a map is a list of entries. */
@@ -19,17 +19,18 @@ type StatusResponse = { readonly info: readonly { readonly key: string; readonly
 /** A part of `ConfigResult` of containerd's go-cni. */
 export type CniFolders = { readonly PluginConfDir?: string; readonly PluginDirs?: readonly string[] | null };
 
-/** Without an answer the result is empty: Docker's containerd, for example, does not serve this API. */
-export async function cniFoldersOf(socket: string): Promise<CniFolders> {
+/** `undefined` without an answer. The result is empty if this containerd does not serve Kubernetes, as Docker's. */
+export async function cniFoldersOf(socket: string): Promise<CniFolders | undefined> {
   const api = fromJSON({ nested: { runtime: { nested: { v1 } } } }, { defaults: true });
   const { path, requestSerialize, responseDeserialize } = (api['runtime.v1.RuntimeService'] as ServiceDefinition)
     .Status!;
   const client = new Client(`unix:${socket}`, credentials.createInsecure());
   const answer = await new Promise<StatusResponse | undefined>((resolve) => {
     const options = { deadline: Date.now() + 15_000 };
-    client.makeUnaryRequest(path, requestSerialize, responseDeserialize, { verbose: true }, options, (_error, value) =>
-      resolve(value as StatusResponse | undefined),
+    client.makeUnaryRequest(path, requestSerialize, responseDeserialize, { verbose: true }, options, (error, value) =>
+      resolve(error?.code === status.UNIMPLEMENTED ? { info: [] } : (value as StatusResponse | undefined)),
     );
   }).finally(() => client.close());
-  return JSON.parse(answer?.info.find(({ key }) => key === 'cniconfig')?.value || '{}') ?? {};
+  if (!answer) return undefined;
+  return JSON.parse(answer.info.find(({ key }) => key === 'cniconfig')?.value || '{}') ?? {};
 }

@@ -3,17 +3,18 @@
  * that state is repaired without waiting for the API server or Open vSwitch.
  */
 import { existsSync, type FSWatcher, statSync, watch } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Log } from '../../../src/log.ts';
 import type { AgentInputs, DropInProblem } from '../../../src/node/facts.ts';
 import { planDropIns } from '../../../src/node/pods/drop-in.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { cniVersions } from '../../cni/spec.ts';
+import { replaceFile } from '../host/replace-file.ts';
 import { Retrigger } from '../host/retrigger.ts';
-import { installBeside, pluginName, roleFileName } from '../pods/plugin.ts';
+import { confFolderOf, installBeside, pluginName, roleFileName } from '../pods/plugin.ts';
 import { ConfFolder, namesIn } from './conf-folder.ts';
-import { pluginFolderProblem } from './plugin-folder.ts';
+import { PluginFolderCheck } from './plugin-folder.ts';
 
 /** Milliseconds between two checks of the files. Changes of the other plugin's lists are noticed at once. */
 const POLL_MS = 3_000;
@@ -46,7 +47,7 @@ export class DropIns {
   #namespaces: readonly string[] | undefined;
   /** Identifies the executable that was last compared with the source. */
   #installed: string | undefined;
-  #isFolderChecked = false;
+  readonly #check = new PluginFolderCheck();
   #reported: AgentInputs['DropIn'] | undefined;
   #poll: NodeJS.Timeout | undefined;
   #watcher: FSWatcher | undefined;
@@ -118,14 +119,9 @@ export class DropIns {
     const plan = planDropIns({ ...place, files: await folder.files(), executables, present, versions: cniVersions });
     await folder.removeDropIns(plan.networks);
     await folder.setMarks(namespaces);
-    if (plan.networks.length > 0 && !this.#isFolderChecked) {
-      const cause = await pluginFolderProblem(place);
-      if (cause !== undefined) {
-        await folder.removeDropIns();
-        return { cause, isFault: true };
-      }
-      this.#isFolderChecked = true;
-    }
+    const doubt = plan.networks.length > 0 ? await this.#check.problem(place) : undefined;
+    if (doubt && !doubt.isUncertain) await folder.removeDropIns();
+    if (doubt && !(doubt.isUncertain && present.length > 0)) return { cause: doubt.cause, isFault: true };
     await folder.writeDropIns(plan.networks, { socket, node });
     return plan.problem;
   }
@@ -148,7 +144,8 @@ export class DropIns {
       await this.#folder.removeDropIns();
       throw failure;
     }
-    if (!existsSync(join(binFolder, roleFileName))) await writeFile(join(binFolder, roleFileName), '');
+    if ((await confFolderOf(binFolder)) !== this.#folder.path)
+      await replaceFile(join(binFolder, roleFileName), this.#folder.path, 0o644);
   }
 }
 

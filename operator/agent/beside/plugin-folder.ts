@@ -1,7 +1,7 @@
 /** Checks that the runtime will find our executable. A wrong folder can have the other plugin's executables too, for example from a package. */
 import { existsSync } from 'node:fs';
 import { stat, statfs } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { pluginName } from '../pods/plugin.ts';
 
 /** The sockets of containerd: its own default, that of k3s and RKE2, that of k0s, and that of MicroK8s. */
@@ -24,22 +24,65 @@ export interface PluginFolders {
   readonly runtime: string;
 }
 
-/** Why a drop-in would stop new pods, now or after a reboot; `undefined` if nothing shows that. */
-export async function pluginFolderProblem(folders: PluginFolders): Promise<string | undefined> {
-  const { confFolder, binFolder, root, runtime } = folders;
+/** Why a drop-in may stop new pods, now or after a reboot. */
+export interface FolderProblem {
+  readonly cause: string;
+  /** Present if the runtime has not answered. That is no reason to remove a drop-in that has worked. */
+  readonly isUncertain?: true;
+}
+
+/** The check of one node. After a success it is repeated only when containerd has restarted, perhaps with other folders. */
+export class PluginFolderCheck {
+  #passedWith: string | undefined;
+
+  async problem(folders: PluginFolders): Promise<FolderProblem | undefined> {
+    const paths = folders.runtime.startsWith('containerd:') ? sockets.map((path) => join(folders.root, path)) : [];
+    const found = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
+    const identity = found.map((each) => `${each?.ino} ${each?.ctimeMs}`).join();
+    if (identity === this.#passedWith) return undefined;
+    const problem =
+      (await rebootProblem(folders)) ??
+      (await searchProblem(
+        folders,
+        paths.filter((_, index) => found[index]),
+      ));
+    if (!problem) this.#passedWith = identity;
+    return problem;
+  }
+}
+
+async function rebootProblem({ confFolder, binFolder }: PluginFolders): Promise<FolderProblem | undefined> {
   const [conf, bin] = await Promise.all([statfs(confFolder), statfs(binFolder)]);
-  if (bin.type === TMPFS_MAGIC && conf.type !== TMPFS_MAGIC)
-    return `a reboot empties ${binFolder} but not ${confFolder}. Name a folder of CNI plugins that is on disk with --cni-bin-dir.`;
-  if (!runtime.startsWith('containerd:')) return undefined;
-  for (const socket of sockets.map((path) => join(root, path)).filter((path) => existsSync(path))) {
+  if (bin.type !== TMPFS_MAGIC || conf.type === TMPFS_MAGIC) return undefined;
+  return {
+    cause: `a reboot empties ${binFolder} but not ${confFolder}. Name a folder of CNI plugins that is on disk with --cni-bin-dir.`,
+  };
+}
+
+/** The containerd that reads our configuration folder decides. */
+async function searchProblem(
+  { confFolder, binFolder, root }: PluginFolders,
+  paths: readonly string[],
+): Promise<FolderProblem | undefined> {
+  let silent: FolderProblem | undefined;
+  for (const socket of paths) {
     const { cniFoldersOf } = await import('./containerd-client.ts');
-    const { PluginConfDir: used, PluginDirs: searched } = await cniFoldersOf(socket);
+    const answer = await cniFoldersOf(socket);
+    if (!answer)
+      silent = {
+        cause: `containerd does not say where it looks for CNI plugins. Check that it answers at /${relative(root, socket)}.`,
+        isUncertain: true,
+      };
+    const { PluginConfDir: used, PluginDirs: searched } = answer ?? {};
     if (!used || !searched) continue;
     if (resolve(used) !== confFolder && !(await isSameFolder(join(root, used), confFolder))) continue;
-    if (!searched.some((each) => resolve(each) === resolve(binFolder) || existsSync(join(root, each, pluginName))))
-      return `containerd looks for CNI plugins in ${searched.join(' and ')}, and not in ${binFolder}. Name its folder with --cni-bin-dir.`;
+    if (searched.some((each) => resolve(each) === resolve(binFolder) || existsSync(join(root, each, pluginName))))
+      return undefined;
+    return {
+      cause: `containerd looks for CNI plugins in ${searched.join(' and ')}, and not in ${binFolder}. Name its folder with --cni-bin-dir.`,
+    };
   }
-  return undefined;
+  return silent;
 }
 
 async function isSameFolder(one: string, other: string): Promise<boolean> {

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { confFolderOf } from '../pods/plugin.ts';
 import { type ConfFolder, namesIn } from './conf-folder.ts';
 import { uninstallingName } from './drop-ins.ts';
 
@@ -12,6 +13,15 @@ const times = { poll: 250, quiet: 3_000, max: 240_000 } as const;
 /** Whether an agent of the secondary role has worked on this node. The folder of the marks is the last that the uninstallation removes. */
 export const wasBeside = async (folder: ConfFolder): Promise<boolean> =>
   existsSync(folder.marks) || (await folder.networks()).length > 0;
+
+/** @throws if the drop-ins are in another folder: without the executable they would stop every new pod */
+export async function refuseOtherFolder(folder: ConfFolder, binFolder: string): Promise<void> {
+  const used = await confFolderOf(binFolder);
+  if (used !== '' && used !== folder.path)
+    throw new Error(
+      `the agent wrote its CNI configuration into ${used}, and not into ${folder.path}: use subnetes uninstall, or write ${used} in the volume and in --cni-conf-dir of the uninstallation`,
+    );
+}
 
 /** From now on no pod waits for the agent. */
 export async function leaveLists(folder: ConfFolder, stateDirectory: string): Promise<void> {

@@ -6,12 +6,17 @@ import { existsSync, lstatSync } from 'node:fs';
 import { chmod, lstat, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removeFile, replaceFile } from '../host/replace-file.ts';
+import { ignoreMissing } from '../host/sysctl.ts';
 
 /** Name of the plugin: the `type` in the network configuration. */
 export const pluginName = 'subnetes';
 
 /** A file beside the plugin, which tells it that another plugin gives pods eth0 (operator/cni/beside.go). */
 export const roleFileName = '.subnetes-secondary';
+
+/** The configuration folder that has the drop-ins for the plugin in a folder, as that file names it; empty without the file. */
+export const confFolderOf = async (folder: string): Promise<string> =>
+  (await readFile(join(folder, roleFileName), 'utf8').catch(ignoreMissing)) ?? '';
 
 /**
  * containerd calls this plugin for each pod, and k3s, RKE2 and k0s leave it to the network to bring it. Ours answers under this name too.

@@ -1,12 +1,14 @@
 /** Writes the warning events about Services, pods, VirtualMachines and NetworkPolicies, each once for as long as its cause lasts. */
 import { apiVersionOf, type EventRecorder } from '../../../src/kube/index.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
+import { hasFeature } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
 import { retentionNotices } from '../../../src/topology/addressing/virtual-machines.ts';
 import {
   bandwidthNotices,
   clusterPolicyNotices,
   hostPortNotices,
+  interfaceNotices,
   type Notice,
   policyNotices,
   serviceNotices,
@@ -19,6 +21,7 @@ type Notices = readonly Notice[];
 /** The stage. */
 export function noticesStage(context: StageContext, events: EventRecorder): Stage {
   const { world } = context.store;
+  const isChained = hasFeature(world, 'dropIn');
   /** The messages that each object has got, by `Kind/key`. */
   const told = new Map<string, readonly string[]>();
   context.feed.listen({ remove: (kind, key) => void told.delete(`${kind}/${key}`) });
@@ -57,10 +60,14 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
     .add(concern('NetworkPolicy', policyNotices))
     .add(concern('ClusterNetworkPolicy', clusterPolicyNotices))
     .add({
-      ...concern('Pod', (now, key) => [...hostPortNotices(now, key), ...bandwidthNotices(now, key)]),
+      ...concern('Pod', (now, key) => [
+        ...hostPortNotices(now, key),
+        ...bandwidthNotices(now, key),
+        ...interfaceNotices(now, key),
+      ]),
       skips(facts) {
         const { bandwidth, ports } = facts as Inputs['Pod'];
-        return bandwidth === undefined && !ports.some(({ hostPort }) => hostPort);
+        return !isChained && bandwidth === undefined && !ports.some(({ hostPort }) => hostPort);
       },
     });
 }

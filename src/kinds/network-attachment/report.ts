@@ -103,7 +103,7 @@ function ready(
     return {
       status: 'True',
       reason: 'PodsPending',
-      message: `Running without ${networkInterface === mainInterface ? 'the device as eth0' : networkInterface}, because they are older: ${some(pending)}. Delete these pods to give their successors the interface.`,
+      message: `Running without ${networkInterface === mainInterface ? 'the device as eth0' : networkInterface}, because they are older${hasFeature(world, 'dropIn') ? " or started before their node's agent" : ''}: ${some(pending)}. Delete these pods to give their successors the interface.`,
     };
   const [loser] = shadowed;
   if (loser)

@@ -10,7 +10,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { encryptionState, keyOf } from '../../topology/encryption/state.ts';
 import { type AgentInputs, handshakeKey, local } from '../facts.ts';
 import { encapsulationOf, tunnelAddressOf } from '../host/chassis.ts';
-import { bypassOf, guardedPorts, isPhaseUnknown, keepsEncryption } from '../host/tunnel-guard.ts';
+import { bypassOf, guardedPorts, isOwnTunnelPort, isPhaseUnknown, keepsEncryption } from '../host/tunnel-guard.ts';
 import { encryptedPorts, guardOf, intakeTable } from './tables.ts';
 
 type Groups = ReadonlyMap<string, readonly KernelObject[]>;
@@ -107,6 +107,7 @@ export function encryptedRoutesKernel(
   }
   const { family, address: source } = own;
   const closed = guardedPorts(world, encapsulationOf(world, node));
+  const ownPorts = encryptedPorts.filter((port) => isOwnTunnelPort(world, encapsulationOf(world, node), port));
   const rules = (ports: readonly number[], table: number, first: number): readonly Rule[] =>
     ports.map((udpPort) => ({
       kind: 'Rule',
@@ -117,7 +118,7 @@ export function encryptedRoutesKernel(
     }));
   const routes = [...chosen].map(([address, { device }]) => ({ address, device }));
   return [
-    ...rules(encryptedPorts, encryptionTables.peers, FIRST_PRIORITY),
+    ...rules(ownPorts, encryptionTables.peers, FIRST_PRIORITY),
     // A second guard, for the moment after a firewall has flushed all tables of nftables.
     ...rules(closed, encryptionTables.closed, FIRST_PRIORITY + encryptedPorts.length),
     { kind: 'TunnelRoutes', family, source, routes, isClosed: closed.length > 0 },

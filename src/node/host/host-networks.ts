@@ -6,8 +6,8 @@ import type { NodeNetworkHostNetwork } from '../../api/index.ts';
 import { maxMainRoutes } from '../../kernel/listings.ts';
 import { type HostNetwork, parseHostNetworks, wouldCut } from '../../model/addressing/host-networks.ts';
 import { hasFeature } from '../../model/role.ts';
-import { overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
-import type { Derivation } from '../../store/store.ts';
+import { type Cidr, isInRanges, overlaps, parseCidr, parseCidrs } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { centralAddresses, hostNetworkOf, withoutServiceAddresses } from '../../topology/addressing/host-networks.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { type AgentInputs, type HostRoute, local } from '../facts.ts';
@@ -15,6 +15,10 @@ import type { NodeFeature } from '../feature.ts';
 
 /** In this order they are reported, so that a long list loses what matters least. */
 const uses: readonly NodeNetworkHostNetwork['use'][] = ['APIServer', 'Database', 'NextHop', 'Connected', 'Routed'];
+
+/** The ranges of another network plugin's pods. */
+export const foreignPodRanges = (world: World<AgentInputs>): readonly Cidr[] =>
+  hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
 
 /** What the node uses; without the networks of its own ports in Vpcs. */
 export const hostNetworks: Derivation<AgentInputs, readonly HostNetwork[]> = {
@@ -30,12 +34,19 @@ export const hostNetworks: Derivation<AgentInputs, readonly HostNetwork[]> = {
       ...(host?.serverAddresses ?? []).flatMap(({ address, use }) => hostNetworkOf(address, use)),
       ...(host?.routes ?? []).filter((route) => !ours.has(route.interface)).flatMap(networksOfRoute),
     ];
-    // Another plugin has a route for each pod or node. No Subnet may overlap its ranges anyway.
-    const foreign = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
-    const isForeign = ({ cidr }: NodeNetworkHostNetwork): boolean =>
+    // Another plugin has a route for each pod or node. Its ranges are checked as a whole, but in a cloud they contain the nodes' network too.
+    const foreign = foreignPodRanges(world);
+    const isForeign = ({ cidr, use }: NodeNetworkHostNetwork): boolean =>
+      use !== 'APIServer' &&
+      use !== 'Database' &&
       foreign.some((range) => {
         const own = parseCidr(cidr);
-        return own && own.prefix >= range.prefix && overlaps(own, range);
+        return (
+          own &&
+          own.prefix >= range.prefix &&
+          overlaps(own, range) &&
+          !world.get('Node', node)?.internalAddresses.some((each) => isInRanges([own], each))
+        );
       });
     const unique = new Map(
       found.filter((each) => !isForeign(each)).map((each) => [`${uses.indexOf(each.use)} ${each.cidr}`, each]),

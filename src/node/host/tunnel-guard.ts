@@ -1,5 +1,6 @@
 /** Whether a node's tunnels may carry clear packets. While that is not known, the node's last state stands. */
 import { guardTable } from '../../kernel/marks.ts';
+import { hasFeature } from '../../model/role.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
@@ -24,6 +25,16 @@ export function keepsEncryption(world: World<AgentInputs>): boolean {
 
 const isVxlanUsual = (world: World<AgentInputs>): boolean => configOf(world)?.spec.encapsulation !== 'Geneve';
 
+/** Whether one of the UDP ports of tunnels is ours, so that the node may filter and reroute its packets. */
+export function isOwnTunnelPort(world: World<AgentInputs>, encapsulation: 'Geneve' | 'VXLAN', port: number): boolean {
+  if (hasFeature(world, 'allTunnelPorts')) return true;
+  return [
+    relayUdpPort,
+    tunnelPorts[encapsulation],
+    tunnelPorts[configOf(world)?.spec.encapsulation ?? encapsulation],
+  ].includes(port);
+}
+
 /** Why tunnel packets from or to the node could pass the guards, as sentences; `undefined` if they cannot. */
 export function bypassOf(world: World<AgentInputs>, node: string): string | undefined {
   if (world.get('OpenVSwitch', local)?.dpdk?.running !== undefined)
@@ -32,6 +43,12 @@ export function bypassOf(world: World<AgentInputs>, node: string): string | unde
     return "The userspace datapath sends tunnel packets past WireGuard. Use the kernel's datapath.";
   if (world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation === 'VXLAN' && !isVxlanUsual(world))
     return 'Its tunnels use VXLAN, which the other nodes do not guard. Choose the encapsulation in the NetworkConfig.';
+  if (
+    world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation === 'Geneve' &&
+    isVxlanUsual(world) &&
+    !hasFeature(world, 'allTunnelPorts')
+  )
+    return 'Its tunnels use Geneve, which the other nodes do not guard. Choose the encapsulation in the NetworkConfig.';
   const { setting, state } = hardwareOffload(world, node);
   return setting?.toLowerCase() === 'true' || state === 'RestartNeeded'
     ? 'Hardware offload sends tunnel packets past WireGuard. Switch it off, and restart ovs-vswitchd.'
@@ -44,7 +61,9 @@ export function guardedPorts(world: World<AgentInputs>, encapsulation: 'Geneve' 
   if (isPhaseUnknown(world)) return (present?.[guardedPortsKey]?.match(/\d+/g) ?? []).map(Number);
   if (world.derive(encryptionState, '')?.phase !== 'Enforced') return [];
   const usesVxlan = encapsulation === 'VXLAN' || isVxlanUsual(world) || present?.['ovn-encap-type'] === 'vxlan';
-  return [tunnelPorts.Geneve, relayUdpPort, ...(usesVxlan ? [tunnelPorts.VXLAN] : [])];
+  return [tunnelPorts.Geneve, relayUdpPort, ...(usesVxlan ? [tunnelPorts.VXLAN] : [])].filter((port) =>
+    isOwnTunnelPort(world, encapsulation, port),
+  );
 }
 
 /** Whether the kernel drops the node's clear tunnel packets. */

@@ -13,7 +13,6 @@ import {
 } from '../../kernel/objects.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
-import { hasFeature } from '../../model/role.ts';
 import { type Family, parseAddress } from '../../net/address.ts';
 import { clientAliasRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
@@ -22,6 +21,7 @@ import { serviceLinkCidrs, serviceLinkRouter } from '../../topology/addressing/s
 import { everything } from '../../topology/egress/egress.ts';
 import { connectionLimitOf } from '../../topology/egress/open-destinations.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import { withNeededForwarding } from '../host/forwarding.ts';
 import { cablesOf } from '../host/link-names.ts';
 import { guardTableOf } from './guard-table.ts';
 import { insideDevices, linksTableOf, serviceTableOf, vpcTableOf } from './link-tables.ts';
@@ -63,7 +63,14 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
   );
   // If the guard can't be written, the reconciler does not go on to the routes of the links that own it.
   const entry = (name: string, each: NodeLink | ServiceLink, objects: readonly KernelObject[]) =>
-    [name, withNeededForwarding(world, each.vpc, guarded.has(each) ? [...objects, guard] : objects)] as const;
+    [
+      name,
+      withNeededForwarding(
+        world,
+        world.list(subnetsOfVpc, each.vpc),
+        guarded.has(each) ? [...objects, guard] : objects,
+      ),
+    ] as const;
   return new Map([
     ...links.map((each) => entry(each.vpc, each, nodeLinkObjects(each, isUserspace, shared))),
     ...services.map((each) => entry(serviceLinkName(each.vpc), each, serviceLinkObjects(each, isUserspace, shared))),
@@ -72,20 +79,6 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
       return entry(name, each, nodeLinkObjects(each, isUserspace, shared, name));
     }),
   ]);
-}
-
-/** IPv6 forwarding changes how the whole node treats router advertisements. On another plugin's node, only a Vpc with IPv6 switches it on. */
-function withNeededForwarding(
-  world: World<AgentInputs>,
-  vpc: string,
-  objects: readonly KernelObject[],
-): readonly KernelObject[] {
-  if (hasFeature(world, 'nodeSettings')) return objects;
-  const ranges = world.list(subnetsOfVpc, vpc).flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []);
-  const unneeded: readonly KernelObject[] = forwarding.filter(
-    ({ path }) => !ranges.some((range) => path.includes(familyOf(range))),
-  );
-  return objects.filter((object) => !unneeded.includes(object));
 }
 
 const hasRelays = ({ exposed, shared }: ServiceLink): boolean => exposed.length + shared.length > 0;

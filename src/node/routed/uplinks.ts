@@ -9,18 +9,17 @@ import { chain, ipOf } from '../../kernel/nft.ts';
 import { forwarding, type KernelObject, link, sysctl, type Table, table } from '../../kernel/objects.ts';
 import { describeHostNetwork } from '../../model/addressing/host-networks.ts';
 import { subnetsOfProviderNetwork } from '../../model/indexes.ts';
-import { hasFeature } from '../../model/role.ts';
 import { isRoutedNetwork } from '../../model/routed.ts';
 import { parseAddress } from '../../net/address.ts';
-import { formatCidr, isWithin, networkOfOne, parseCidrs } from '../../net/cidr.ts';
+import { formatCidr, isInRanges, isWithin, networkOfOne } from '../../net/cidr.ts';
 import { innerRange } from '../../net/cluster-link.ts';
 import { internalRanges, wireGuardAddress } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf } from '../../topology/addressing/join-network.ts';
 import { routedLinks, uplinksOfNode } from '../../topology/egress/provider-networks.ts';
 import { nodeAttachments } from '../attachments/node-attachments.ts';
 import { type AgentInputs, local } from '../facts.ts';
-import { cutBy, hostNetworks } from '../host/host-networks.ts';
+import { withNeededForwarding } from '../host/forwarding.ts';
+import { cutBy, foreignPodRanges, hostNetworks } from '../host/host-networks.ts';
 import { cablesOf, routedDeviceOf } from '../host/link-names.ts';
 import { hybridEnd } from '../hybrid/device.ts';
 
@@ -69,6 +68,8 @@ function harmOf(world: World<AgentInputs>, node: string, subnet: string, address
   const [used] = addresses.flatMap((each) => cutBy(hostPrefix(each), world.derive(hostNetworks, node)) ?? []);
   const cure = 'Use a Subnet with another range, or leave the node out of spec.uplinks.';
   if (used) return `Subnet ${subnet} overlaps ${used.cidr}, ${describeHostNetwork(used, node)}. ${cure}`;
+  if (addresses.some((each) => isInRanges(foreignPodRanges(world), each)))
+    return `Subnet ${subnet} overlaps podCidrs of the NetworkConfig. ${cure}`;
   const attachment = world
     .derive(nodeAttachments, node)
     ?.find(({ routes }) =>
@@ -96,7 +97,11 @@ export function routedUplinksKernel(
     new Map(
       all.map((each) => [
         each.network,
-        uplinkObjects(each, guardOf(world, each.device, closed), host.datapath === 'Userspace'),
+        withNeededForwarding(
+          world,
+          each.subnets.map(({ name }) => name),
+          uplinkObjects(each, guardOf(world, each.device, closed), host.datapath === 'Userspace'),
+        ),
       ]),
     )
   );
@@ -147,7 +152,6 @@ function uplinkObjects(
 
 /** The uplink leads into the node's routing, which has routes into Vpcs. Pods behind a Gateway must use them only for Services. */
 function guardOf(world: World<AgentInputs>, device: string, closed: readonly string[]): Table {
-  const foreignPods = hasFeature(world, 'mainInterface') ? [] : parseCidrs(configOf(world)?.spec.podCidrs);
   const from = `iifname "${device}"`;
   return table(`subnetes-${device}`, [
     ...chain('forward', 'type filter hook forward priority filter; policy accept;', [
@@ -155,7 +159,7 @@ function guardOf(world: World<AgentInputs>, device: string, closed: readonly str
       `${from} ct status dnat accept`,
       `${from} oifname "ovn*" drop`,
       `${from} oifname ${cablesOf(world)} drop`,
-      ...foreignPods.map((range) => `${from} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`),
+      ...foreignPodRanges(world).map((range) => `${from} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`),
     ]),
     // The node has these addresses only as a router. No firewall of the fabric would see connections to its servers there.
     ...chain('input', 'type filter hook input priority filter; policy accept;', [

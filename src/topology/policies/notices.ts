@@ -12,6 +12,7 @@ import type { World } from '../../store/store.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
 import { vpcsOfNamespace } from '../addressing/shares.ts';
+import { missedAttachments } from '../attachments/attachments.ts';
 import { governingPolicies } from '../qos/qos.ts';
 import { canRemember } from '../services/affinity.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
@@ -172,4 +173,16 @@ export function bandwidthNotices(world: World<Inputs>, key: string): readonly No
       message: `Nothing honours ${names}. ${cure} this instead: ${JSON.stringify(policy)}`,
     },
   ];
+}
+
+/** Warns of a pod that the container runtime started without calling Subnetes. Pods that are older than a NetworkAttachment lack its interface as expected. */
+export function interfaceNotices(world: World<Inputs>, key: string): readonly Notice[] {
+  const pod = hasFeature(world, 'dropIn') ? world.get('Pod', key) : undefined;
+  if (!pod || pod.meta.deleting) return [];
+  return missedAttachments(world, pod)
+    .filter(({ meta, editedAt = meta.created }) => editedAt <= pod.meta.created)
+    .map(({ meta, spec }) => ({
+      reason: 'InterfaceMissing',
+      message: `The pod runs without ${spec.interface} of NetworkAttachment ${meta.name}. Either it got its labels later, or it started when node ${pod.node} was not set up for Subnetes, as on a node that has just joined. Delete the pod and create it again.`,
+    }));
 }

@@ -1,6 +1,8 @@
 // What a node does beside another network plugin: links for cluster Services and egress, requests of Multus, and the wrong role.
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { relayUdpPort, tunnelPorts } from '../../../src/net/tunnel.ts';
 import {
   addressesOn,
   attachment,
@@ -17,6 +19,7 @@ import { endpointSlices, service, vpc } from '../../support/expect/objects.ts';
 import { assertBlocked, tcp } from '../../support/packets/blocked.ts';
 import { assertReaches, eventually, serveUdp } from '../../support/packets/traffic.ts';
 import { UdpClient } from '../../support/packets/udp-client.ts';
+import { serveUdpSizes, udp } from '../../support/packets/udp-echo.ts';
 import { serveWhoAsks, untilSeen } from '../../support/packets/who-asks.ts';
 
 describe('a node beside another network plugin', function () {
@@ -133,6 +136,31 @@ describe('a node beside another network plugin', function () {
     await cluster.apply({ ...redSubnet({ cidrs: ['10.70.2.0/24'] }), metadata: { name: 'later' } });
     const pod = await cluster.pod('two', 'shop');
     assert.deepEqual([(await addressesOn(pod)).length, (await addressesOn(pod, 'net2')).length], [2, 1]);
+  });
+
+  it("keeps the other plugin's pods from our tunnel ports, and leaves the port of its own tunnels open", async () => {
+    const { from } = servers[0]!;
+    for (const { netns, address } of cluster.bed.nodes) {
+      for (const port of [relayUdpPort, tunnelPorts.VXLAN]) await serveUdpSizes(cluster.bed.manifest, netns, port);
+      for (const each of Object.values(address)) {
+        await eventually('a node is answered', 10, () => udp(cluster.fromNode('n1'), each, relayUdpPort)(1));
+        await assertBlocked(
+          `a tunnel port of ${each}`,
+          udp(from, each, relayUdpPort),
+          udp(from, each, tunnelPorts.VXLAN),
+        );
+      }
+    }
+  });
+
+  it('warns of a pod that started before its node had the drop-in', async () => {
+    await cluster.agents.get('n1')!.kill();
+    await rm(join(cluster.bed.node('n1').confDirectory, 'reference'), { recursive: true });
+    await run('early', 'db');
+    await cluster.restartAgent('n1');
+    await awaitWarning(cluster, 'early', /runs without net1 of NetworkAttachment db/);
+    const warned = ['--field-selector=reason=InterfaceMissing', '-o', 'jsonpath={.items[*].involvedObject.name}'];
+    assert.equal(await cluster.kubectl('get', 'events', '-n', 'shop', ...warned), 'early');
   });
 
   it('releases a port when its link disappears', async () => {

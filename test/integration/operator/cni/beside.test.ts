@@ -14,6 +14,7 @@ import type { AgentInputs } from '../../../../src/node/facts.ts';
 import { buildPlugin } from '../../../../tools/cni-plugin.ts';
 import { run } from '../../../../tools/command.ts';
 import '../../../support/fuzz/seed.ts';
+import { removeFromNode } from '../../../../operator/agent/removal.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
 import { callPlugin } from './plugin.ts';
 
@@ -50,7 +51,7 @@ describe('the CNI plugin beside another one', function () {
       source,
       socket: at('cni.sock'),
       root: folder,
-      runtime: () => '',
+      runtime: () => 'containerd://2.1.4',
       listenAgain: async () => {},
       onFacts(now) {
         facts = now;
@@ -188,6 +189,31 @@ describe('the CNI plugin beside another one', function () {
     await restart();
     await eventually('the executable is back', 10, async () => (await stat(at('bin/subnetes'))).size > 0);
     assert.deepEqual(await readdir(at('conf/subnetes.d')), ['shop']);
+  });
+
+  it('keeps its drop-in while containerd does not answer, but gets no first one', async () => {
+    const report = async () => {
+      await restart();
+      dropIns.want([]);
+      return (await eventually('a report', 20, async () => facts)).problem?.cause;
+    };
+    await mkdir(at('run/containerd'), { recursive: true });
+    await writeFile(at('run/containerd/containerd.sock'), '');
+    assert.equal(await report(), undefined);
+    await dropIns.stop();
+    await rm(at(dropIn));
+    assert.match(String(await report()), /containerd does not say/);
+    assert.ok(!existsSync(at(dropIn)));
+  });
+
+  it('is not removed by an uninstallation that looks into another configuration folder', async () => {
+    const folders = { cniConfDirectory: at('other'), cniBinDirectory: at('bin'), stateDirectory: at('state') };
+    const options = { ...folders, node: 'n1', ovs: `unix:${at('db.sock')}`, version: '', log: silentLog };
+    await assert.rejects(
+      removeFromNode(options, AbortSignal.timeout(10_000)),
+      /\/conf in the volume and in --cni-conf-dir/,
+    );
+    assert.deepEqual(await call('ADD', 'other'), passed);
   });
 
   it('keeps its old executable on a full disk, and leaves the list if it has none', async () => {
