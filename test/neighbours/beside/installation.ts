@@ -1,7 +1,9 @@
 // The life of an installation beside another network plugin, by the real command, while that plugin's connections go on.
+
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { defaultImage } from '../../../operator/install/settings.ts';
 import { apiVersion, systemNamespace } from '../../../src/api/group.ts';
 import { patient } from '../../../tools/patience.ts';
@@ -9,6 +11,7 @@ import { centralAddress } from '../../support/bed/central.ts';
 import { type Cluster, interfacesOf, type RunningPod, testServer } from '../../support/bed/cluster.ts';
 import { runSubnetes } from '../../support/bed/subnetes.ts';
 import { forPod, ip, subnet, vpc } from '../../support/expect/objects.ts';
+import { hostFolder } from '../../support/guest/on-host.ts';
 import { Conversation, serveEcho } from '../../support/packets/conversation.ts';
 import { eventually, fetchHttp, type Runner } from '../../support/packets/traffic.ts';
 import { changesSince, snapshot } from './snapshot.ts';
@@ -70,6 +73,19 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
       return stderr + stdout;
     }
 
+    /** These pods have no probes, which are expensive in a guest. */
+    async function startPod(name: string, namespace: string, nodeName: string, app = name): Promise<void> {
+      const containers = [{ ...testServer(cluster.bed.images.agnhost), readinessProbe: undefined }];
+      const spec = { nodeName, containers, terminationGracePeriodSeconds: 1 };
+      await cluster.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, labels: { app } }, spec });
+      await cluster.wait(`pod/${name}`, 'condition=Ready', 60, '-n', namespace);
+    }
+
+    async function runPod(name: string, namespace: string, node: string, app = name): Promise<RunningPod> {
+      await startPod(name, namespace, node, app);
+      return cluster.pod(name, namespace);
+    }
+
     /** Runs a command while pods start one after the other. None may need a second attempt, and no connection may break. */
     async function harmlessly(namespaces: readonly string[], ...args: readonly string[]): Promise<string> {
       const prefix = `bystander-${crypto.randomUUID().slice(0, 4)}`;
@@ -78,16 +94,11 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
       const startPods = async () => {
         for (; isRunning; count++) {
           const namespace = namespaces[count % namespaces.length]!;
-          await cluster.createPod(`${prefix}-${count}`, { namespace, node: 'n2' });
-          await cluster.wait(`pod/${prefix}-${count}`, 'condition=Ready', 60, '-n', namespace);
-          await cluster.kubectl(
-            'delete',
-            `pod/${prefix}-${count}`,
-            '-n',
-            namespace,
-            '--grace-period=1',
-            '--timeout=60s',
-          );
+          const name = `${prefix}-${count}`;
+          await startPod(name, namespace, 'n2');
+          await cluster.kubectl('delete', `pod/${name}`, '-n', namespace, '--timeout=60s');
+          // Without a pause, these pods would take most of a guest's only core.
+          if (hostFolder !== undefined && isRunning) await delay(15_000);
         }
       };
       for (const each of conversations) each.mark();
@@ -100,7 +111,7 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
       console.log(`      ${count} pods started meanwhile; the longest silence of a connection was ${gap} ms`);
       const events = (await cluster.kubectl('get', 'events', '-A', '--field-selector=type=Warning')).split('\n');
       const failures = events.filter(
-        (line) => line.includes(prefix) && /FailedCreatePodSandBox|FailedKillPod|NetworkNotReady/.test(line),
+        (line) => line.includes(prefix) && /FailedCreatePodSandBox|KillPodSandbox|NetworkNotReady/.test(line),
       );
       assert.deepEqual(failures, []);
       return said;
@@ -129,8 +140,8 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
         }),
         service('inner', 'shop', { ports }, { 'service.kubernetes.io/service-proxy-name': 'subnetes' }),
       );
-      const web = await cluster.runPod('web', { node: 'n2', labels: { app: 'web' } });
-      old = await cluster.runPod('old', { node: 'n1' });
+      const web = await runPod('web', 'default', 'n2');
+      old = await runPod('old', 'default', 'n1');
       await serveEcho(cluster.bed.manifest, web.netns, echoPort);
       await answers(old.from, clusterIPs.web, 8080, 'web');
       await answers(cluster.fromNode('n2'), clusterIPs.web, 8080, 'web');
@@ -144,8 +155,9 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
       console.log(this.currentTest.err?.message);
       for (const what of ['pods', 'vnode,vatt,ips.subnetes.io'])
         console.log(await cluster.kubectl('get', what, '-A', '-o', 'wide').catch(String));
-      const programs = 'app.kubernetes.io/component in (agent,controller,uninstall)';
-      console.log(await cluster.kubectl('logs', '-n', systemNamespace, '-l', programs, '--tail=12').catch(String));
+      console.log(await cluster.kubectl('get', 'events', '-A', '--field-selector=type=Warning'));
+      const logs = `tail -n 6 /var/log/pods/${systemNamespace}_[acu]*/*/*.log 2>&1 || true`;
+      for (const { machine } of cluster.bed.nodes) console.log((await machine!.exec('sh', ['-c', logs])).stdout);
     });
 
     after(async () => {
@@ -187,7 +199,7 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
       const { removed, added } = await changesSince(original, cluster);
       assert.deepEqual(removed, []);
       // ovn-keeper marks the node of the databases, so that autoscalers spare it.
-      const ofKeeper = /^Node n1 (subnetes\.io|karpenter\.sh|cluster-autoscaler\.kubernetes\.io)\//;
+      const ofKeeper = /^Node n1 (subnetes\.io[\w.-]*|karpenter\.sh|cluster-autoscaler\.kubernetes\.io)\//;
       const foreign = /^(Node|Service|n\d (iptables|address|sysctl)) /;
       assert.deepEqual(
         added.filter((line) => foreign.test(line) && !(isBundled && ofKeeper.test(line))),
@@ -204,12 +216,12 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
         ip('server', 'shop', 'red', { addresses: fixed, interface: 'net1', ...forPod('server') }),
       );
       for (const name of ['server', 'client']) await cluster.wait(`vatt/${name}`, 'condition=Ready', 60, '-n', 'shop');
-      server = await cluster.runPod('server', { namespace: 'shop', node: 'n2', labels: { app: 'server' } });
+      server = await runPod('server', 'shop', 'n2');
       const pings = fixed.map((address) => `ping -c 1 -W ${patient(5)} ${address}`).join('; ');
       const first = {
         name: 'first',
         image: defaultImage,
-        command: ['dash', '-c', `${pings}; true`],
+        command: ['dash', '-c', `{ ${pings}; true; } >/dev/termination-log 2>&1`],
         securityContext: { runAsUser: 0 },
       };
       await cluster.apply({
@@ -223,7 +235,8 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
         },
       });
       client = await cluster.pod('client', 'shop');
-      assert.match(await cluster.kubectl('logs', '-n', 'shop', 'client', '-c', 'first'), / 1 received.* 1 received/s);
+      const report = 'jsonpath={.status.initContainerStatuses[0].state.terminated.message}';
+      assert.match(await cluster.kubectl('get', 'pod/client', '-n', 'shop', '-o', report), / 1 received.* 1 received/s);
       assert.match((await fetchHttp(client.from, fixed[0], 8080, '/clientip', patient(3))) ?? '', /^10\.70\.1\./);
     });
 
@@ -259,7 +272,7 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
         'jsonpath={.items[*].spec.containers[*].image}',
       );
       assert.match(images, /^(registry\.example\/\S+ ?)+$/);
-      const later = await cluster.runPod('later', { namespace: 'shop', node: 'n1', labels: { app: 'server' } });
+      const later = await runPod('later', 'shop', 'n1', 'server');
       assert.match(later.ipv4!, /^10\.244\.0\./);
       await answers(later.from, fixed[1], 8080, 'server');
       await subnetes(0, 'status', '--wait');

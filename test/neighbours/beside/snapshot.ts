@@ -14,8 +14,8 @@ const commands = {
     'cd /proc/sys/net; grep -sr . ipv[46]/conf/all ipv[46]/conf/default ipv[46]/conf/eth0 netfilter | grep -v _count:',
 };
 
-/** The other plugin creates these for each of its pods. */
-const ofPods = /\bveth|KUBE-POD-FW/;
+/** The other plugin creates these for each pod or policy, with random names. */
+const ofPods = /\bveth|KUBE-(POD-FW|NWPLCY)-\w{16}/;
 
 async function nodeState({ name, machine }: BedNode): Promise<readonly string[]> {
   const lines: string[] = [];

@@ -14,6 +14,8 @@ export interface ServerPlace {
   readonly port: number;
   /** etcd 3.5 or later. */
   readonly etcd: string;
+  /** The server runs on the host of this guest, and a relay listens in the namespace. */
+  readonly onHost?: boolean;
 }
 
 /** Ranges of Service addresses that the server gives, the main family first. */

@@ -146,14 +146,19 @@ export class ApiServer {
     attempt: number,
   ): Promise<ApiServer> {
     // From the host, a server would not reach kubelets in the guest, and the guest would not see its audit log grow.
-    const outside = options.cluster === undefined && options.audit !== true ? hostFolder : undefined;
+    const outside =
+      (options.cluster === undefined || options.cluster.onHost) && options.audit !== true ? hostFolder : undefined;
     const name = attempt === 1 ? 'kube' : `kube${attempt}`;
     const directory = outside === undefined ? join(manifest.directory, name) : await mkdtemp(join(outside, name));
     const pki = join(directory, 'pki');
     await mkdir(pki, { recursive: true });
     const { cluster, data } = options;
     if (data !== undefined) await copyData(data, join(directory, 'etcd'));
-    const [[port, etcdPort, peerPort], authority] = await Promise.all([freePorts(), CertificateAuthority.create(pki)]);
+    const [[freePort, etcdPort, peerPort], authority] = await Promise.all([
+      freePorts(),
+      CertificateAuthority.create(pki),
+    ]);
+    const port = cluster?.onHost ? cluster.port : freePort;
     const etcdUrl = `http://127.0.0.1:${etcdPort}`;
     const startIt = () =>
       startEtcd({
@@ -176,7 +181,7 @@ export class ApiServer {
         : [
             authority.issue('kubelet-client', [], 'system:masters'),
             authority.issue('front-proxy'),
-            startRelay(manifest, port, cluster),
+            cluster.onHost ? undefined : startRelay(manifest, port, cluster),
           ]),
     ]);
     const command = [
@@ -202,7 +207,7 @@ export class ApiServer {
       ...(options.args ?? []),
     ];
     const ownManifest = options.manifest === undefined;
-    const netns = cluster?.netns;
+    const netns = cluster?.onHost ? undefined : cluster?.netns;
     const memoryLimit = options.memoryLimit ?? '800MiB';
     const parts = {
       manifest,

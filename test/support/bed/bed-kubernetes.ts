@@ -1,5 +1,6 @@
 // The Kubernetes part of a test bed: an API server on the loopback of the root namespace, a relay that makes it reachable in the underlay, Node
 // objects, and the credentials of the programs under test. For real nodes: a whole control plane in the underlay.
+
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,6 +8,7 @@ import { kinds } from '../../../src/api/generated/kinds.ts';
 import { apiVersion } from '../../../src/api/group.ts';
 import { CommandError } from '../../../tools/command.ts';
 import { kubectlProgram } from '../../../tools/kubectl.ts';
+import { hostFolder, hostLink } from '../guest/on-host.ts';
 import { eventually } from '../packets/traffic.ts';
 import { type ApiAnswer, ApiServer } from './api-server.ts';
 import type { BedLedger } from './bed-ledger.ts';
@@ -34,6 +36,8 @@ export interface BedKubernetesOptions {
   readonly audit?: boolean;
   /** Path of etcd 3.5 or later: makes it the control plane of a cluster of real nodes. */
   readonly clusterEtcd?: string;
+  /** In a guest, that control plane runs on the host. */
+  readonly controlPlaneOnHost?: boolean;
   /** Path of another etcd than the machine's for a lone API server. */
   readonly etcd?: string;
   /** Soft limit of the API server's memory, if not the default. */
@@ -86,7 +90,8 @@ export class BedKubernetes {
   static async start(options: BedKubernetesOptions): Promise<BedKubernetes> {
     const { manifest, underlay, audit, clusterEtcd, etcd, memoryLimit } = options;
     const addresses = [centralAddress.ipv4, centralAddress.ipv6];
-    const place = { netns: underlay, address: centralAddress.ipv4, port: underlayPort };
+    const onHost = options.controlPlaneOnHost === true && hostFolder !== undefined && audit !== true;
+    const place = { netns: underlay, address: centralAddress.ipv4, port: underlayPort, onHost };
     const data = clusterEtcd === undefined && etcd === undefined ? await installedData() : undefined;
     const server = await ApiServer.start({
       manifest,
@@ -107,7 +112,8 @@ export class BedKubernetes {
     }
     const url = `https://${place.address}:${place.port}`;
     const [controlPlane] = await Promise.all([
-      ControlPlane.start({ manifest, server, url, netns: underlay }),
+      ControlPlane.start({ manifest, server, ...(onHost ? { url: server.url } : { url, netns: underlay }) }),
+      onHost && startRelay(manifest, underlay, `https://${hostLink.host}:${underlayPort}`),
       makeOperatorAccounts(api),
     ]);
     return new BedKubernetes(server, credentials, api, { controlPlane });

@@ -43,6 +43,8 @@ export interface BedOptions {
   readonly memoryLimit?: string;
   /** Real nodes: machines of their own with containerd and kubelet, and a whole control plane. Implies `kubernetes`. */
   readonly kubelets?: boolean;
+  /** In a guest, leaves its only core to the nodes. The API server then does not reach the kubelets, for logs or exec. */
+  readonly controlPlaneOnHost?: boolean;
   /** What the container images of real nodes hold beside the usual. */
   readonly images?: ImageAdditions;
   /** Images in the place of the usual ones. */
@@ -413,6 +415,7 @@ export class Bed {
             manifest,
             underlay,
             audit: options.audit ?? false,
+            controlPlaneOnHost: options.controlPlaneOnHost ?? false,
             ...(options.etcd === undefined ? {} : { etcd: options.etcd }),
             ...(options.memoryLimit === undefined ? {} : { memoryLimit: options.memoryLimit }),
             ...(kubelet === undefined ? {} : { clusterEtcd: join(kubelet.runtime.bin, 'etcd') }),

@@ -1,6 +1,7 @@
 // The rest of a control plane beside the API server: kube-controller-manager and kube-scheduler, for a cluster of real nodes.
 
 import { kubernetesBinary } from '../../../tools/kubernetes/build.ts';
+import { onHost } from '../guest/on-host.ts';
 import { type ApiServer, serviceCidrs } from './api-server.ts';
 import type { BedLedger } from './bed-ledger.ts';
 import { Daemon } from './processes.ts';
@@ -11,7 +12,8 @@ export interface ControlPlaneOptions {
   readonly server: ApiServer;
   /** URL of the API server in the programs' network namespace. */
   readonly url: string;
-  readonly netns: string;
+  /** Absent: the programs run on the host of this guest. */
+  readonly netns?: string;
 }
 
 /** Running controllers and scheduler. */
@@ -33,16 +35,16 @@ export class ControlPlane {
       const certificate = await server.issue(`system:${name}`);
       const kubeconfig = await server.writeKubeconfig(name, { certificate }, url);
       const access = ['kubeconfig', 'authentication-kubeconfig', 'authorization-kubeconfig'];
+      const command = [
+        await kubernetesBinary(name),
+        ...access.map((flag) => `--${flag}=${kubeconfig}`),
+        ...['--bind-address=127.0.0.1', '--leader-elect=false', '--profiling=false', ...flags],
+      ];
       return Daemon.start({
         name,
         manifest,
-        netns,
+        ...(netns === undefined ? { command: onHost(command, 0) } : { command, netns }),
         logDirectory: server.directory,
-        command: [
-          await kubernetesBinary(name),
-          ...access.map((flag) => `--${flag}=${kubeconfig}`),
-          ...['--bind-address=127.0.0.1', '--leader-elect=false', '--profiling=false', ...flags],
-        ],
         env: { GOMEMLIMIT: '300MiB' },
       });
     };

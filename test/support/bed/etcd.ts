@@ -59,7 +59,7 @@ export function startEtcd(options: EtcdOptions): Promise<Daemon> {
     command: outside ? onHost(command, port) : command,
     manifest,
     logDirectory: directory,
-    ...(alone ? {} : { netns: cluster.netns }),
+    ...(alone || outside ? {} : { netns: cluster.netns }),
     ready: alone
       ? { kind: 'tcp', host: '127.0.0.1', port }
       : { kind: 'line', pattern: /ready to serve client requests/ },

@@ -146,6 +146,7 @@ export async function flannelCluster(nodes: number): Promise<Cluster> {
   const cluster = await Cluster.bare({
     nodes,
     kubelets: true,
+    controlPlaneOnHost: true,
     openVSwitch: false,
     preloaded: [flannelImage, ...bundledImages],
   });
