@@ -31,13 +31,9 @@ type Entries = (copy: Copy) => readonly { readonly key: string; readonly value: 
 /** Writes copies of a pod of this node, whose IP has its status. No controller may run. */
 export async function copyPods(server: ApiServer, node: string, copies: readonly Copy[]): Promise<void> {
   const entries = await copier(server, node);
-  const base64 = (text: string): string => Buffer.from(text).toString('base64');
   for (let first = 0; first < copies.length; first += batch) {
     const part = copies.slice(first, first + batch).flatMap(entries);
-    const success = part.map(({ key, value }) => ({ requestPut: { key: base64(key), value: base64(value) } }));
-    const answer = await fetch(`${server.etcdUrl}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) });
-    const text = await answer.text();
-    if (!answer.ok) throw new Error(`etcd refused copies of a pod: ${text}`);
+    await putIntoEtcd(server, part);
     if ((first + batch) % atOnce !== 0 && first + batch < copies.length) continue;
     // Version 0 asks the cache alone. A list would read all objects from etcd while the cache is behind.
     for (const { path } of part.slice(-2))
@@ -47,6 +43,18 @@ export async function copyPods(server: ApiServer, node: string, copies: readonly
         async () => (await server.request('GET', `${path}?resourceVersion=0`)).status === 200,
       );
   }
+}
+
+/** Writes at most 128 objects in one transaction. */
+export async function putIntoEtcd(
+  server: ApiServer,
+  entries: readonly { readonly key: string; readonly value: string }[],
+): Promise<void> {
+  const base64 = (text: string): string => Buffer.from(text).toString('base64');
+  const success = entries.map(({ key, value }) => ({ requestPut: { key: base64(key), value: base64(value) } }));
+  const answer = await fetch(`${server.etcdUrl}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) });
+  const text = await answer.text();
+  if (!answer.ok) throw new Error(`etcd refused the objects: ${text}`);
 }
 
 async function copier(server: ApiServer, node: string): Promise<Entries> {

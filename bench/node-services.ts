@@ -4,13 +4,13 @@ import { Cluster } from '../test/support/bed/cluster.ts';
 import { allSeconds } from '../test/support/expect/cpu-time.ts';
 import { eventually } from '../test/support/packets/traffic.ts';
 import { installedAgent } from './bundled-node.ts';
-import { eachOf } from './cluster.ts';
+import { putIntoEtcd } from './copies.ts';
 import { upTo } from './economy-world.ts';
 import type { Finding } from './measurement.ts';
 import { size, sizeList, step } from './runner.ts';
+import { benchEtcd } from './versions.ts';
 
 const services = '/api/v1/namespaces/default/services';
-const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices';
 
 /** The types alternate, because the default range has fewer than 3,000 node ports. */
 const types = ['ClusterIP', 'NodePort'] as const;
@@ -18,10 +18,13 @@ const types = ['ClusterIP', 'NodePort'] as const;
 /** Long enough that the agent handles each change by itself. */
 const PAUSE_MS = 150;
 
+/** Services in one transaction of etcd. The API server would need minutes to create them. */
+const BATCH = 40;
+
 export async function nodeServices(): Promise<readonly Finding[]> {
   const [few = 500, many = 5000] = sizeList('SERVICES', [500, 5000]);
   const changes = size('SERVICE_CHANGES', 50);
-  const cluster = await Cluster.up({ nodes: 1 });
+  const cluster = await Cluster.up({ nodes: 1, etcd: await benchEtcd() });
   try {
     // OVN's work for the Services is not measured here, and would only take time.
     await cluster.controller.kill();
@@ -46,11 +49,10 @@ export async function nodeServices(): Promise<readonly Finding[]> {
 async function measure(cluster: Cluster, present: number, wanted: number, changes: number): Promise<readonly number[]> {
   step(`${wanted} Services`);
   await cluster.agents.get('n1')!.kill();
-  await eachOf(
-    upTo(wanted - present, (offset) => present + offset),
-    16,
-    (index) => createService(cluster, index),
-  );
+  for (let first = present; first < wanted; first += BATCH) {
+    const entries = upTo(Math.min(BATCH, wanted - first), (offset) => entriesOf(first + offset));
+    await putIntoEtcd(cluster.bed.kube.server, entries.flat());
+  }
   await cluster.restartAgent('n1', await installedAgent());
   const { program } = cluster.agents.get('n1')!.daemon;
   const change = async (type: number, port: number): Promise<number> => {
@@ -79,16 +81,47 @@ const portsOf = (index: number, port: number): readonly object[] => [
   { port, targetPort: 80, ...(typeOf(index) === 'NodePort' && { nodePort: 30_000 + (index >> 1) }) },
 ];
 
-async function createService({ bed: { kube } }: Cluster, index: number): Promise<void> {
-  const name = `s${index}`;
-  await kube.api.call('POST', services, {
-    metadata: { name },
-    spec: { type: typeOf(index), ports: portsOf(index, 80) },
+/** A Service and its EndpointSlice as etcd stores them. The IPAddress is there so that the API server has nothing to repair. */
+function entriesOf(index: number): readonly { readonly key: string; readonly value: string }[] {
+  const [namespace, name] = ['default', `s${index}`];
+  const clusterIP = `10.96.${100 + Math.floor(index / 250)}.${1 + (index % 250)}`;
+  const entry = (path: string, metadata: object, rest: object) => ({
+    key: `/registry/${path}`,
+    value: JSON.stringify({
+      ...rest,
+      metadata: { ...metadata, uid: crypto.randomUUID(), creationTimestamp: new Date() },
+    }),
   });
-  await kube.api.call('POST', slices, {
-    metadata: { name, labels: { 'kubernetes.io/service-name': name } },
+  const addresses = { clusterIP, clusterIPs: [clusterIP], ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack' };
+  const service = {
+    apiVersion: 'v1',
+    kind: 'Service',
+    spec: { ...addresses, type: typeOf(index), ports: portsOf(index, 80) },
+  };
+  const endpoints = [10, 11, 12].map((host) => ({ addresses: [`10.244.${index % 250}.${host}`] }));
+  const slice = {
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
     addressType: 'IPv4',
     ports: [{ port: 80 }],
-    endpoints: [10, 11, 12].map((host) => ({ addresses: [`10.244.${index % 250}.${host}`] })),
-  });
+    endpoints,
+  };
+  const address = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'IPAddress',
+    spec: { parentRef: { group: '', resource: 'services', namespace, name } },
+  };
+  const labels = {
+    'ipaddress.kubernetes.io/ip-family': 'IPv4',
+    'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',
+  };
+  return [
+    entry(`ipaddresses/${clusterIP}`, { name: clusterIP, labels }, address),
+    entry(`services/specs/${namespace}/${name}`, { namespace, name }, service),
+    entry(
+      `endpointslices/${namespace}/${name}`,
+      { namespace, name, labels: { 'kubernetes.io/service-name': name } },
+      slice,
+    ),
+  ];
 }
