@@ -12,12 +12,14 @@ type Size = Readonly<Record<'ips' | 'subnets' | 'balancers', number>>;
 interface Need extends Partial<Size> {
   /** MiB in an empty cluster; the other fields are MiB for one more. */
   readonly base: number;
+  /** With the routed shortcut, replaces `ips` in Subnets without a local pod. Three of a remote pod's seven flows remain there. */
+  readonly routedIps?: number;
   readonly setting: string;
   /** It holds only the Vpcs that its node is connected to. */
   readonly isOnNodes?: true;
 }
 
-const vswitchd = { base: 25, ips: 0.01, subnets: 0.46, balancers: 0.0017, isOnNodes: true } as const;
+const vswitchd = { base: 25, ips: 0.01, routedIps: 0.0043, subnets: 0.46, balancers: 0.0017, isOnNodes: true } as const;
 const southbound = { base: 70, ips: 0.042 } as const;
 
 /** By workload and container. docs/operate/production.md has the measurements. */
@@ -110,7 +112,6 @@ function hasRoutedShortcut(workloads: readonly Requester[], { config }: Census):
 }
 
 function withRoutedShortcut(size: Size): Size {
-  if (size.subnets <= OWN_SUBNETS) return size;
   return {
     ips: size.ips,
     subnets: OWN_SUBNETS + (size.subnets - OWN_SUBNETS) * ROUTED_SHARE,
@@ -121,7 +122,8 @@ function withRoutedShortcut(size: Size): Size {
 /** The containers that probably use more memory than they request. One that requests none is left alone. */
 export function outgrownRequests(workloads: readonly Requester[], census: Census): readonly OutgrownRequest[] {
   const { all, node: connected } = sizesOf(census);
-  const node = hasRoutedShortcut(workloads, census) ? withRoutedShortcut(connected) : connected;
+  const isRouted = hasRoutedShortcut(workloads, census) && connected.subnets > OWN_SUBNETS;
+  const node = isRouted ? withRoutedShortcut(connected) : connected;
   return workloads.flatMap(({ metadata, spec }) =>
     (spec?.template?.spec?.containers ?? []).flatMap(({ name, resources }) => {
       const need = needs[`${metadata.name}/${name}`];
@@ -129,8 +131,10 @@ export function outgrownRequests(workloads: readonly Requester[], census: Census
       if (!need || !bytes) return [];
       const requestedMiB = Math.round(bytes / 2 ** 20);
       const size = need.isOnNodes ? node : all;
-      const { base, ips = 0, subnets = 0, balancers = 0, setting } = need;
-      const estimatedMiB = Math.round(base + ips * size.ips + subnets * size.subnets + balancers * size.balancers);
+      const { base, ips = 0, routedIps = ips, subnets = 0, balancers = 0, setting } = need;
+      const routedShare = isRouted ? 1 - OWN_SUBNETS / connected.subnets : 0;
+      const perIp = ips + (routedIps - ips) * routedShare;
+      const estimatedMiB = Math.round(base + perIp * size.ips + subnets * size.subnets + balancers * size.balancers);
       if (estimatedMiB <= requestedMiB) return [];
       const advisedMiB = Math.ceil((estimatedMiB * 1.25) / 50) * 50;
       return [{ setting: `${setting}.requests.memory`, requestedMiB, estimatedMiB, advisedMiB }];
