@@ -1,7 +1,7 @@
 // Runs in the pods of "subnetes check connectivity" and "subnetes install": answers on its ports, or tries connections and prints the results.
 import { createSocket } from 'node:dgram';
 import { lookup } from 'node:dns/promises';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
 import { connect, isIPv6 } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -72,7 +72,8 @@ async function ask(check: Check): Promise<Outcome> {
   return { id: check.id, passed: false, detail };
 }
 
-if (mode === 'serve') {
+if (mode === 'serve-on' && !existsSync(`/sys/class/net/${input}`)) console.log(`the pod has no ${input}`);
+else if (mode === 'serve' || mode === 'serve-on') {
   createServer((request, response) => response.end(request.url === '/large' ? megabyte : process.env.POD_NAME)).listen(
     8080,
   );

@@ -2,6 +2,7 @@
  * The end of `subnetes install --secondary`: pods still start, and reach each other across nodes over an interface in a temporary Vpc. They run
  * in the namespace of the programs, which has the Secrets for the image.
  */
+
 import {
   apiVersion,
   defaultName,
@@ -20,8 +21,9 @@ import type { Api } from '../../cluster/api.ts';
 import type { NodeObject } from '../../cluster/cluster-facts.ts';
 import { nodeNames } from '../../cluster/node-states.ts';
 import { addressesIn, interfacesOf } from '../../cluster/pod-interfaces.ts';
+import type { PodState } from '../../cluster/pod-trouble.ts';
 import { attachTemporarily } from '../../cluster/temporary-interface.ts';
-import { podObject, programImage, reached, temporaryLabel } from '../../cluster/temporary-pods.ts';
+import { podObject, programImage, reached, type TemporaryPod, temporaryLabel } from '../../cluster/temporary-pods.ts';
 import { type Patience, waitUntil } from '../../cluster/waiting.ts';
 import { embedded } from '../../embedded.ts';
 import { UsageError } from '../../errors.ts';
@@ -54,11 +56,8 @@ export async function testAttachedPods(
     // What a run that was killed has left.
     await removeAll(api);
     if (capable.length > 0) await createNetwork(api, name, config, patience);
-    const serving = { ...common, args: ['serve'], readyAt: { path: '/', port: ports.http } };
-    const pods = nodes.map(({ metadata }, index) =>
-      podObject({ ...serving, name: `${name}-${index}`, node: metadata.name }),
-    );
-    await startPods(api, { what: 'a test pod', pods, isThere: reached.ready }, settings, patience);
+    const serving = { ...common, args: capable.length > 0 ? ['serve-on', testInterface] : ['serve'] };
+    const pods = await startServers(api, { ...serving, name }, nodes, settings, patience);
     if (capable.length === 0)
       return progress(
         'ok',
@@ -86,11 +85,43 @@ export async function testAttachedPods(
     const failed = paths.find(({ check }) => !results.some(({ id, passed }) => id === check.id && passed));
     if (failed)
       throw new UsageError(
-        `Subnetes is installed, but a pod on node ${failed.nodes[0]} does not reach ${failed.check.what} over ${testInterface}\n${(await reportedProblem(api, failed.nodes)) ?? failed.suspect}\nRun the same command again to repeat the test`,
+        `Subnetes is installed, but a pod on node ${failed.nodes[0]} does not reach ${failed.check.what} over ${testInterface} (${results.find(({ id }) => id === failed.check.id)?.detail ?? 'no result'})\n${(await reportedProblem(api, failed.nodes)) ?? failed.suspect}\nRun the same command again to repeat the test`,
       );
     progress('ok', `test pods ran on ${nodeNames(nodes)}, and reached each other over ${testInterface}`);
   } finally {
     await removeAll(api);
+  }
+}
+
+const MAX_ROUNDS = 3;
+
+/**
+ * Starts a server on each node. The first attachment of a namespace applies on a node only when the agent has seen it, which no object shows.
+ * A server that has started before that exits, and the servers are created again.
+ */
+async function startServers(
+  api: Api,
+  server: Omit<TemporaryPod, 'node'>,
+  nodes: readonly NodeObject[],
+  settings: InstallSettings,
+  patience: Patience,
+): Promise<readonly Manifest[]> {
+  const readyAt = { path: '/', port: ports.http };
+  const isThere = (pod: PodState): boolean => reached.ready(pod) || reached.succeeded(pod);
+  for (let round = 1; ; round++) {
+    const pods = nodes.map(({ metadata }, index) =>
+      podObject({ ...server, name: `${server.name}-${round}-${index}`, node: metadata.name, readyAt }),
+    );
+    const bare = (await startPods(api, { what: 'a test pod', pods, isThere }, settings, patience)).find(
+      reached.succeeded,
+    );
+    if (bare === undefined) return pods;
+    const problem = `a test pod on node ${bare.spec.nodeName} started without ${testInterface}`;
+    if (round === MAX_ROUNDS)
+      throw new UsageError(
+        `Subnetes is installed, but ${problem}: give the folder that the container runtime reads with --cni-conf-dir`,
+      );
+    progress('warning', `${problem}; trying again, because its agent may not have seen the NetworkAttachment yet`);
   }
 }
 
