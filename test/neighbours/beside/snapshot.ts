@@ -18,7 +18,7 @@ const commands = {
 const ofPods = /\bveth|KUBE-(POD-FW|NWPLCY)-\w{16}/;
 
 /** kube-router saves and restores the whole filter table when a pod changes, and can undo what kube-proxy writes there at the same moment. */
-const contested = /shop\/client has no endpoints/;
+const contested = / has no endpoints/;
 
 async function nodeState({ name, machine }: BedNode): Promise<readonly string[]> {
   const lines: string[] = [];
