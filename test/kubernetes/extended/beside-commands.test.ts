@@ -59,7 +59,7 @@ describe('the guide and the commands beside Flannel', function () {
     before(async () => {
       await cluster.kubectl('create', 'rolebinding', 'team', '-n', 'depot', '--clusterrole=edit', '--user=team');
       web = await cluster.pod('web', 'depot');
-      await cluster.runPod('plain', { node: 'n1', namespace: 'depot' });
+      await cluster.kubectl('run', 'plain', '-n', 'depot', `--image=${cluster.bed.images.agnhost}`, '--', 'netexec');
       await cluster.wait('pod/plain', 'condition=Ready', 60, '-n', 'depot');
     });
 
