@@ -2,6 +2,7 @@
 
 import { importOfService } from '../../model/clusters/service-exports.ts';
 import { podsOfNamespace } from '../../model/indexes.ts';
+import { familyName } from '../../net/address.ts';
 import { closedDoors, closedDoorText } from '../../preview/doors.ts';
 import { remoteEndpoints } from '../../topology/services/remote-endpoints.ts';
 import { serviceRefusal } from '../../topology/services/role-refusal.ts';
@@ -54,12 +55,14 @@ function serviceFault({ world, objects }: KnownCluster, key: string): Fault | un
     silent.some(({ protocol, port }) => protocol === each.protocol && port === each.port),
   );
   if (ports.length === 0) return undefined;
+  const families = new Set(silent.map(({ family }) => familyName(family)));
+  const over = families.size < service.clusterIPs.length ? ` over ${[...families].join()}` : '';
   const imported = importOfService(service)?.split('/')[1];
   const cure =
     (imported && `It stands for an import: subnetes why serviceimport ${imported} -n ${namespace}`) ??
     mistakeOf(ports) ??
     `See its endpoints: kubectl -n ${namespace} get endpointslices -l kubernetes.io/service-name=${name}`;
   return cause(
-    `No ready pod answers on ${ports.map(({ protocol, port }) => `${protocol} ${port}`).join(', ')}. ${cure}`,
+    `No ready pod answers on ${ports.map(({ protocol, port }) => `${protocol} ${port}`).join(', ')}${over}. ${cure}`,
   );
 }

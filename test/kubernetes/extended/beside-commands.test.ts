@@ -107,7 +107,8 @@ describe('the guide and the commands beside Flannel', function () {
       assert.match(await subnetes(0, 'ipam depot/db'), /10\.72\.0\.10/);
       assert.match(await subnetes(0, 'northbound pod db -n depot'), /Logical_Switch_Port/);
       assert.match(await subnetes(0, 'decisions'), /depot\/db/);
-      assert.match(await subnetes(0, 'why svc/kube-dns -n kube-system'), /is Ready/);
+      // This Service is dual-stack, and Flannel gives its pods only IPv4 addresses.
+      assert.match(await subnetes(1, 'why svc/kube-dns -n kube-system'), /No ready pod answers on .* over IPv6/);
       assert.match(await subnetes(0, `bundle -w ${join(shell.cwd, 'bundle.tar.gz')}`), /bundle\.tar\.gz/);
       assert.match(await subnetes(1, 'move n1'), /Uninstall Subnetes/);
     });

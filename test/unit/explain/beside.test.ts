@@ -126,6 +126,16 @@ describe('the commands beside another network plugin', () => {
     assert.match(said(cluster().apply(service), 'Service/t/db'), /NotPrimary/);
   });
 
+  it('why names the family of a dual-stack Service that the other plugin does not serve', () => {
+    const withService = (clusterIPs: string) =>
+      cluster().apply(
+        `Service t/web {clusterIPs: [${clusterIPs}], ports: [{port: 80, protocol: TCP}]}`,
+        'EndpointSlice t/web with {labels: {kubernetes.io/service-name: web}, addressType: IPv4, ports: [{port: 80, protocol: TCP}], endpoints: [{addresses: [10.244.0.2]}]}',
+      );
+    assert.match(said(withService('10.96.0.9'), 'Service/t/web'), /is Ready/);
+    assert.match(said(withService('10.96.0.9, "fd00::9"'), 'Service/t/web'), /answers on TCP 80 over IPv6\./);
+  });
+
   it("a team's commands take the role from its pods and IPs", async () => {
     const running = { spec: {}, status: { phase: 'Running', podIPs: [{ ip: '10.244.0.2' }] } };
     const forbidden = Object.assign(Object.create(KubeError.prototype), { status: 403 });
