@@ -197,7 +197,11 @@ export function describeInstallationBeside({ plugin, isBundled, create, prepare 
       const said = await harmlessly(['default'], ...install);
       assert.match(said, /pods 10\.244\.0\.0\/16; Services 10\.96.*reached each other over net1/s);
       const { removed, added } = await changesSince(original, cluster);
-      assert.deepEqual(removed, []);
+      // An external OVN has created br-int before. Its MTU follows its smallest port, and the installer's test pods may not have ended yet.
+      assert.deepEqual(
+        removed.filter((line) => !line.includes(' link br-int: ')),
+        [],
+      );
       // ovn-keeper marks the node of the databases, so that autoscalers spare it.
       const ofKeeper = /^Node n1 (subnetes\.io[\w.-]*|karpenter\.sh|cluster-autoscaler\.kubernetes\.io)\//;
       const foreign = /^(Node|Service|n\d (iptables|address|sysctl)) /;
