@@ -5,8 +5,8 @@ import { Cluster } from '../test/support/bed/cluster.ts';
 import { vpc } from '../test/support/expect/objects.ts';
 import { installedAgent } from './bundled-node.ts';
 import { type Finding, paired } from './measurement.ts';
-import { meanOfLonePods, startPods } from './pod-start.ts';
-import { interleave, size, step } from './runner.ts';
+import { meanOfLonePods, measureInTurns, startPods } from './pod-start.ts';
+import { size, step } from './runner.ts';
 import { kubernetesVersions } from './versions.ts';
 
 const node = { nodes: 1, kubelets: true } as const;
@@ -49,12 +49,7 @@ export async function beside(): Promise<readonly Finding[]> {
     const findings: Finding[] = [];
     for (const [what, measure] of Object.entries(measures)) {
       step(what);
-      const side = (cluster: Cluster) => async () => ({ wall: await measure(cluster), cpu: 0 });
-      const costs = await interleave(
-        { ours: side(ours), plain: side(plain) },
-        { rounds: sizes.BESIDE_ROUNDS, warmUp: 0 },
-      );
-      const rounds = costs.ours.rounds.map(({ wall }, round) => [wall, costs.plain.rounds[round]!.wall] as const);
+      const rounds = await measureInTurns(ours, plain, sizes.BESIDE_ROUNDS, measure);
       findings.push({ ...paired('the same plugins without Subnetes', rounds), ...common, what });
     }
     return findings;

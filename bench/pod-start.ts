@@ -31,12 +31,7 @@ export async function podStart(): Promise<readonly Finding[]> {
     const versions = { ...(await kubernetesVersions()), ...(await ovsdbVersions()) };
     const figure = async (what: string, measure: (cluster: Cluster) => Promise<number>) => {
       step(what);
-      const side = (cluster: Cluster) => async () => ({ wall: await measure(cluster), cpu: 0 });
-      const costs = await interleave(
-        { ours: side(ours), plain: side(plain) },
-        { rounds: sizes.START_ROUNDS, warmUp: 0 },
-      );
-      const rounds = costs.ours.rounds.map(({ wall }, round) => [wall, costs.plain.rounds[round]!.wall] as const);
+      const rounds = await measureInTurns(ours, plain, sizes.START_ROUNDS, measure);
       const baseline = paired('the plugins ptp and host-local', rounds);
       return {
         ...baseline,
@@ -118,4 +113,16 @@ export async function startPods(cluster: Cluster, count: number, whenReady = ():
   } finally {
     watch.abort();
   }
+}
+
+/** Measures two clusters in turns, and returns both times of each round. */
+export async function measureInTurns(
+  ours: Cluster,
+  plain: Cluster,
+  rounds: number,
+  measure: (cluster: Cluster) => Promise<number>,
+): Promise<readonly (readonly [number, number])[]> {
+  const side = (cluster: Cluster) => async () => ({ wall: await measure(cluster), cpu: 0 });
+  const costs = await interleave({ ours: side(ours), plain: side(plain) }, { rounds, warmUp: 0 });
+  return costs.ours.rounds.map(({ wall }, round) => [wall, costs.plain.rounds[round]!.wall] as const);
 }
