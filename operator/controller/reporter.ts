@@ -20,7 +20,7 @@ import { isEndedByPerson } from '../../src/api/reason-lookup.ts';
 import { stallsAt } from '../../src/api/stall-grace.ts';
 import { allKinds } from '../../src/kinds/index.ts';
 import type { News, Report } from '../../src/kinds/kind.ts';
-import type { EventRecorder } from '../../src/kube/index.ts';
+import type { EventRecorder, KubeObject } from '../../src/kube/index.ts';
 import { equal } from '../../src/store/equal.ts';
 import { patchAt, replacing, Stage, type StageContext } from './stage.ts';
 
@@ -37,6 +37,7 @@ interface Reported {
     readonly name: string;
     readonly namespace?: string;
     readonly uid: string;
+    readonly resourceVersion: string;
     readonly labels?: Readonly<Record<string, string>>;
   };
   readonly spec?: Readonly<Record<string, unknown>>;
@@ -104,13 +105,17 @@ export class Reporter {
       setTimeout(() => this.#stage.again(kind, key), rest).unref();
       return false;
     }
-    // Computed when its turn comes, because an earlier write of this process may have changed the object.
-    const patch = (now: unknown) => {
-      if ((now as Reported).metadata.uid !== present.metadata.uid) return undefined;
-      const latest = newStatus(kind, said, now as Reported);
-      return latest && { status: latest };
+    // The patch waits for earlier writes of this process. A report from before them would undo them, for example the binding of an IP to a pod.
+    let isOutdated = false;
+    const patch = ({ metadata }: KubeObject) => {
+      isOutdated = metadata.resourceVersion !== present.metadata.resourceVersion;
+      return isOutdated ? undefined : { status };
     };
     await patchAt(this.#context, kind, key, patch, 'status');
+    if (isOutdated) {
+      this.#stage.again(kind, key);
+      return false;
+    }
     this.#announce(kind, present, status.conditions);
     if (said.news) this.#record(kind, present, 'Normal', said.news);
     return true;
