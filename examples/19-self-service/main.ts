@@ -22,6 +22,7 @@ new VpcClass(chart, 'standard', {
       { cidr: 'fd00:10:64::/48', prefixLength: 64 },
     ],
     limits: { claims: 2, subnets: 4, ipv4Addresses: 2048, peerings: 2 },
+    subnet: { retain: 'StatefulSetsAndVirtualMachines' },
   },
 });
 

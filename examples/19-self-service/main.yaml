@@ -22,6 +22,8 @@ spec:
       prefixLength: 24
     - cidr: fd00:10:64::/48
       prefixLength: 64
+  subnet:
+    retain: StatefulSetsAndVirtualMachines
 ---
 apiVersion: subnetes.io/v1alpha1
 kind: VpcClaim
