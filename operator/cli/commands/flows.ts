@@ -8,7 +8,7 @@ import { Api } from '../cluster/api.ts';
 import { type FlowRequest, watchFlows } from '../cluster/flow-stream.ts';
 import { OnlyForAdmins } from '../cluster/inspection.ts';
 import { type ClusterFlags, connectionOf, namespaceOf } from '../cluster/kubeconfig.ts';
-import { isMachine } from '../cluster/machines.ts';
+import { isMachine, machineNotRunning, podOfMachine } from '../cluster/machines.ts';
 import { UsageError } from '../errors.ts';
 import { idOf } from '../object-names.ts';
 import { doing, type Format, print, progress, result } from '../report.ts';
@@ -50,6 +50,7 @@ export async function flows(flags: FlowsFlags, interrupted: AbortSignal): Promis
   const output = new Output(flags, follow);
   let timer: NodeJS.Timeout | undefined;
   try {
+    if (machine) await warnIfStopped(api, machine);
     doing('waiting for the nodes');
     for await (const event of permitted(api, request, flags, anySignal(interrupted, over.signal))) {
       if (event.type === 'watching' && flags.for !== undefined)
@@ -75,6 +76,15 @@ function machineOf(flags: FlowsFlags): Machine | undefined {
   if (!isMachine(kind) || name === '')
     throw new UsageError(`${flags.machine} is no virtual machine: write vm/NAME, or choose pods with --pod or -l`);
   return { namespace, name };
+}
+
+/** A stopped machine may have earlier flows, or may start later. Watching flows needs no permission to list pods. */
+async function warnIfStopped(api: Api, { namespace, name }: Machine): Promise<void> {
+  const isStopped = await podOfMachine(api, namespace, name).then(
+    (pod) => pod === undefined,
+    () => false,
+  );
+  if (isStopped) progress('warning', machineNotRunning(namespace, name).message);
 }
 
 /** By the pod's owner, because a machine gets another pod with each restart and migration. */
