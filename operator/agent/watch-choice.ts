@@ -3,7 +3,7 @@ import { balancedLabel } from '../../src/api/group.ts';
 import { defaultName } from '../../src/api/index.ts';
 import type { Selection } from '../../src/kube/index.ts';
 import type { SourceKind } from '../../src/model/sources.ts';
-import type { WatchNeeds } from '../../src/node/watch-needs.ts';
+import type { DepartedMachine, WatchNeeds } from '../../src/node/watch-needs.ts';
 
 /** One watch. */
 export interface Watched extends Selection {
@@ -44,6 +44,12 @@ const alwaysWatched = (node: string): readonly Watched[] => [
 const boundIPs = (node: string): Watched => ({ kind: 'IP', fieldSelector: `status.node=${node}` });
 /** Those of virtual machines that are moving here. */
 const movingIPs = (node: string): Watched => ({ kind: 'IP', fieldSelector: `status.migration.node=${node}` });
+/** No field selects these IPs by their old node, because a CRD may have only eight selectable fields. */
+const departedIPs = ({ namespace, name }: DepartedMachine): Watched => ({
+  kind: 'IP',
+  namespace,
+  fieldSelector: `spec.target.name=${name},status.node!=`,
+});
 /** Floating addresses, which this node translates for its own processes. */
 const floatingIPs: Watched = { kind: 'IP', fieldSelector: 'status.gateway!=,spec.node=,status.node=' };
 
@@ -59,6 +65,7 @@ export class WatchChoice {
   readonly #onChange: (watches: readonly Watched[]) => void;
   readonly #times: typeof TIMES;
   #needs: WatchNeeds | undefined;
+  #departed: readonly DepartedMachine[] = [];
   /** Since when each need exists that must last before it counts. */
   #since = new Map<string, number>();
   /** The watches of namespaces, with the end of their time; `undefined` while they are needed. */
@@ -80,8 +87,9 @@ export class WatchChoice {
   }
 
   /** Takes the needs that follow from the store; `undefined` asks for all watches. */
-  need(needs: WatchNeeds | undefined): void {
+  need(needs: WatchNeeds | undefined, departed: readonly DepartedMachine[] = []): void {
     this.#needs = needs;
+    this.#departed = departed;
     this.#choose();
   }
 
@@ -110,7 +118,7 @@ export class WatchChoice {
   #choose(): void {
     if (this.#stopped) return;
     clearTimeout(this.#timer);
-    this.#watches = this.#needs ? this.#narrow(this.#needs) : this.#all();
+    this.#watches = [...(this.#needs ? this.#narrow(this.#needs) : this.#all()), ...this.#departed.map(departedIPs)];
     this.#onChange(this.#watches);
   }
 

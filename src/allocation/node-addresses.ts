@@ -10,7 +10,7 @@ import { hostPort } from '../net/text.ts';
 import { kubeletPeers } from '../node/node-links/probes.ts';
 import { each, minus, plus, type SmallSet } from '../store/small-set.ts';
 import type { World } from '../store/store.ts';
-import { holdsPod } from '../topology/addressing/ip.ts';
+import { holdsPod, podKeyOf } from '../topology/addressing/ip.ts';
 import type { Refusal } from './refusals.ts';
 
 /** Addresses by node. */
@@ -58,7 +58,7 @@ export class NodeAddresses {
       for (const other of each(this.#holders.get(`${node} ${text}`))) {
         const ip = world.get('IP', other);
         if (other === key || !ip || !holdsPod(world, ip)) continue;
-        const pod = `${ip.meta.namespace}/${ip.spec.target?.name}`;
+        const pod = podKeyOf(ip);
         const port = world.get('Pod', pod)?.probePorts?.find((each) => probePorts.includes(each));
         if (port === undefined) continue;
         const place = hostPort(text, port);

@@ -220,7 +220,7 @@ export const indexes: readonly Index<Inputs>[] = [
   {
     name: migratingIPs,
     kind: 'IP',
-    values: ({ movingTo, spec }: IPFacts) => (movingTo === undefined ? [] : [spec.subnet]),
+    values: ({ movingTo, sourcePod, spec }: IPFacts) => ((movingTo ?? sourcePod) === undefined ? [] : [spec.subnet]),
   },
   { name: ipsOfSubnet, kind: 'IP', values: (ip: IPFacts) => [ip.spec.subnet] },
   {

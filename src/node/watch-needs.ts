@@ -3,11 +3,13 @@
  * large cluster an agent has only the watches that can show it something.
  */
 
-import { ipOfPod } from '../model/addressing/pod-ip.ts';
+import { ipMigratingTo, ipOfPod } from '../model/addressing/pod-ip.ts';
+import { isRunning } from '../model/kubernetes/kubernetes.ts';
 import { hasFeature } from '../model/role.ts';
 import { byService } from '../model/service-shards.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { configOf } from '../topology/addressing/join-network.ts';
+import { isLive } from '../topology/addressing/virtual-machines.ts';
 import { attachmentsFor, interfacesOfPod } from '../topology/attachments/attachments.ts';
 import { isLabelled, isPlain } from '../topology/services/balanced-by-ovn.ts';
 import type { AgentInputs } from './facts.ts';
@@ -44,6 +46,25 @@ export function watchNeeds(world: World<AgentInputs>, node: string): WatchNeeds 
     ],
     hiddenSlices: world.derive(servicesMissingSlices, node).some((shard) => shard.size > 0),
   };
+}
+
+/** A virtual machine whose IPs have moved to another node, while the kubelet of this node still sends it liveness probes. */
+export interface DepartedMachine {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** The agent watches the IPs of these machines by name, in a cluster of any size. */
+export function departedMachines(world: World<AgentInputs>): readonly DepartedMachine[] {
+  if (!hasFeature(world, 'mainInterface')) return [];
+  return world.all('Pod').flatMap((key) => {
+    const pod = world.get('Pod', key);
+    if (!pod?.virtualMachine?.hasLivenessProbe || !isLive(pod) || !isRunning(pod)) return [];
+    if ((ipOfPod(world, pod.meta) ?? ipMigratingTo(world, pod.meta)) !== undefined) return [];
+    const { name } = pod.virtualMachine;
+    // The name goes into a field selector, and the API server accepts any text in an owner reference.
+    return /^[a-z0-9.-]{1,253}$/.test(name) ? [{ namespace: pod.meta.namespace, name }] : [];
+  });
 }
 
 /** A pod with an interface whose IP the controller has not made for it. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readEntries } from '../../src/kernel/conntrack/entries.ts';
 import type { Cluster, RunningPod } from '../support/bed/cluster.ts';
 import { type KubeletStandIn, startKubeletStandIn } from '../support/bed/kubelet-stand-in.ts';
-import { reportArrival, startLauncher } from '../support/bed/launcher-pods.ts';
+import { reportArrival, reportCompletion, startLauncher } from '../support/bed/launcher-pods.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { endpointSlices, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { assertBlocked, tcp } from '../support/packets/blocked.ts';
@@ -176,6 +176,12 @@ describe('a live migration', function () {
         await reportArrival(cluster, third);
         await isOnlyIn('db-3');
         for (const talk of talks) await talk.goesOn();
+      });
+
+      it('lets the old node probe the machine until a post-copy migration is completed', async () => {
+        await cluster.wait('ips.subnetes.io/db', 'jsonpath={.status.sourcePod}=db-2', 30, '-n', namespace);
+        await answers(kubelet.from, addresses, ports.probed);
+        await reportCompletion(cluster, await cluster.pod('db-3', namespace), 'n1');
         await eventually(
           'the link for probes is gone',
           30,

@@ -5648,6 +5648,10 @@ spec:
                   required:
                     - node
                     - pod
+                sourcePod:
+                  type: string
+                  description: The pod that the virtual machine has left in a live migration that is not completed yet, as in post-copy mode. Subnetes forwards that pod's probes to the machine's new node. The field is set only if the machine has a TCP or HTTP liveness probe.
+                  maxLength: 253
                 port:
                   type: string
                   description: The name of the OVN logical switch port, which is also the iface-id in Open vSwitch.

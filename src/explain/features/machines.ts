@@ -1,10 +1,10 @@
 /** What people see of the pods of a virtual machine around a live migration. */
 import type { Inputs } from '../../model/facts.ts';
-import { ipsOfMachine, podsOfMachine } from '../../model/indexes.ts';
+import { ipsOfMachine } from '../../model/indexes.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { World } from '../../store/store.ts';
 import { incomingPod } from '../../topology/addressing/ip.ts';
-import { guestPodAmong } from '../../topology/addressing/virtual-machines.ts';
+import { guestPodAmong, podsOf } from '../../topology/addressing/virtual-machines.ts';
 import { splitId } from '../causes.ts';
 import type { Fault, FeatureView } from '../feature-view.ts';
 
@@ -17,7 +17,7 @@ export interface MachineMigration {
 const machineKeyOf = ({ meta, virtualMachine }: Inputs['Pod']): string => `${meta.namespace}/${virtualMachine?.name}`;
 
 const guestPodOf = (world: World<Inputs>, pod: Inputs['Pod']): Inputs['Pod'] | undefined =>
-  guestPodAmong(world.list(podsOfMachine, machineKeyOf(pod)).map((key) => world.get('Pod', key)!));
+  guestPodAmong(podsOf(world, machineKeyOf(pod)));
 
 /** The field is absent unless the pod's machine is migrating. */
 export const machinesView: FeatureView<object, { readonly migration?: MachineMigration }> = {

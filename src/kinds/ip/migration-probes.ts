@@ -1,4 +1,6 @@
-/** Policies never block a pod's own node. While a machine migrates, that also holds for the probes of the node that it moves to. */
+/** Policies never block a pod's own node. While a machine migrates, that also holds for the probes of the migration's other node. */
+
+import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { formatAddress, parseAddress } from '../../net/address.ts';
 import { podSwitchOf } from '../../northbound/pod-switch.ts';
@@ -6,12 +8,13 @@ import { aclPlaces } from '../../northbound/priorities.ts';
 import { ipOf, type Northbound, row } from '../../northbound/rows.ts';
 import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
-import { portOf } from '../../topology/addressing/ip.ts';
+import { podKeyOf, portOf } from '../../topology/addressing/ip.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { remoteProberOf } from '../../topology/addressing/migration-probes.ts';
 import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/addressing/service-links.ts';
+import { isLive, podsOf } from '../../topology/addressing/virtual-machines.ts';
 
-/** The ACL that admits the new node at the probed ports; no row at other times. */
+/** The ACL that admits that node at the probed ports; no row at other times. */
 export function migrationProbeRows(
   context: Northbound,
   world: World<Inputs>,
@@ -38,4 +41,13 @@ function sourceAddresses(world: World<Inputs>, node: string, vpc: string): reado
     return world.get('NodeNetwork', node)?.attachments.find((each) => each.vpc === vpc)?.addresses ?? [];
   const end = world.derive(serviceLinkPorts, vpc).get(node);
   return end ? [end.ipv4, end.ipv6] : [];
+}
+
+/** `status.sourcePod` of an IP. Other probes than the liveness probe can't harm the old pod, so they don't justify a service link. */
+export function sourcePodOf(world: World<Inputs>, ip: IPFacts): string | undefined {
+  if (ip.pod === undefined || ip.spec.interface !== mainInterface) return undefined;
+  const machine = world.get('Pod', podKeyOf(ip))?.virtualMachine;
+  if (!machine?.arrived || machine.completed || !machine.hasLivenessProbe) return undefined;
+  const others = podsOf(world, `${ip.meta.namespace}/${machine.name}`).filter(({ meta }) => meta.name !== ip.pod);
+  return others.find((pod) => isLive(pod) && pod.virtualMachine?.uid === machine.uid)?.meta.name;
 }

@@ -36,6 +36,8 @@ export interface IPFacts extends ResourceFacts<IPSpec>, BackupFacts {
   readonly pod?: string;
   readonly movingTo?: string;
   readonly movingToNode?: string;
+  /** The pod that the machine has left, as long as that pod must pass its liveness probe. */
+  readonly sourcePod?: string;
   /** The Gateway that translates it, if it is a floating address, and the pod's addresses to which it does. */
   readonly gateway?: string;
   readonly translatedTo?: readonly string[];
@@ -81,6 +83,7 @@ export function ipFacts(ip: IP): IPFacts {
     ...(metadata.annotations?.[overflowAnnotation] === undefined ? {} : { overflowed: true as const }),
     ...(status?.pod === undefined ? {} : { pod: status.pod }),
     ...(status?.migration === undefined ? {} : { movingTo: status.migration.pod, movingToNode: status.migration.node }),
+    ...(status?.sourcePod === undefined ? {} : { sourcePod: status.sourcePod }),
     ...(hasOwnLabels(metadata.labels) ? { labels: metadata.labels } : {}),
     ...(status?.gateway === undefined ? {} : { gateway: status.gateway }),
     ...(status?.translatedTo === undefined ? {} : { translatedTo: status.translatedTo }),

@@ -1,7 +1,7 @@
 /** Which IP an interface of a pod has. */
 import type { World } from '../../store/store.ts';
 import type { Inputs } from '../facts.ts';
-import { ipsByTarget, targetKey } from '../indexes.ts';
+import { ipsByTarget, ipsOfMachine, targetKey } from '../indexes.ts';
 
 /** The interface that every pod has. Kubernetes knows no other. */
 export const mainInterface = 'eth0';
@@ -27,6 +27,12 @@ export function ipMigratingTo(
     return ip?.movingTo === name && ip.pod !== name;
   });
 }
+
+/** The key of the IP of eth0 whose virtual machine has left a pod, while the migration still needs that pod. */
+export const ipMigratingFrom = (world: World<Inputs>, { meta, virtualMachine }: Inputs['Pod']): string | undefined =>
+  world
+    .list(ipsOfMachine, `${meta.namespace}/${virtualMachine?.name}`)
+    .find((key) => world.get('IP', key)?.sourcePod === meta.name);
 
 /** Whether an IP is in use on a node: it is bound there, or its virtual machine migrates there. */
 export const isOnNode = ({ bound, movingToNode }: Inputs['IP'], node: string): boolean =>

@@ -16,12 +16,16 @@ export interface VirtualMachineReference {
   readonly incoming?: true;
   /** Of an incoming pod: KubeVirt has seen the guest run in it. */
   readonly arrived?: true;
-  /** Of a pod in which the guest has arrived: the seconds within which the pod becomes ready if the guest is healthy. */
+  /** Of an incoming pod: the migration is over. In post-copy mode, the guest arrives long before that, and fetches its memory from the old pod. */
+  readonly completed?: true;
+  /** Of a pod whose migration is completed: the seconds within which the pod becomes ready if the guest is healthy. */
   readonly readyWithin?: number;
   /** When the guest arrived, in milliseconds since 1970 by the clock of its new node. */
   readonly arrivedAt?: number;
   /** The container of the guest has exited. A sidecar can keep the pod running for ever. */
   readonly exited?: true;
+  /** The kubelet kills the pod if it can't reach the guest over the network. */
+  readonly hasLivenessProbe?: true;
   /** What the guest learns by DHCP. */
   readonly dns: PodDns;
 }
@@ -31,7 +35,7 @@ const migrationLabel = 'kubevirt.io/migrationJobUID';
 
 /** KubeVirt sets this annotation on an incoming pod for network plugins, as soon as the guest runs there. */
 const arrivalAnnotation = 'kubevirt.io/migration-target-ready-timestamp';
-/** The node that runs the guest. An incoming pod starts with the old node in this label. */
+/** The node that runs the guest. An incoming pod has the old node in this label until the migration is completed. */
 const guestNodeLabel = 'kubevirt.io/nodeName';
 const guestContainer = 'compute';
 
@@ -49,6 +53,9 @@ const dnsOf = ({ spec: { hostname, subdomain, dnsPolicy, dnsConfig } = {} }: Cor
 
 const hasGuestExited = ({ status }: CoreObject): boolean =>
   status?.containerStatuses?.some(({ name, state }) => name === guestContainer && state?.terminated) === true;
+
+const hasLivenessProbe = ({ spec }: CoreObject): boolean =>
+  spec?.containers?.some(({ livenessProbe }) => livenessProbe?.tcpSocket ?? livenessProbe?.httpGet) === true;
 
 /** Time for KubeVirt to set the pod's readiness gate, and for the kubelet to report it. */
 const READINESS_GATE_SECONDS = 30;
@@ -70,7 +77,8 @@ export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | und
   const { labels = {}, annotations = {} } = pod.metadata;
   const isIncoming = Boolean(labels[migrationLabel]);
   const node = pod.spec?.nodeName;
-  const runsGuest = arrivalAnnotation in annotations || (node !== undefined && labels[guestNodeLabel] === node);
+  const isCompleted = node !== undefined && labels[guestNodeLabel] === node;
+  const runsGuest = arrivalAnnotation in annotations || isCompleted;
   // KubeVirt writes Go's default format, which ends with the name of the time zone: 2026-01-01 12:00:00 +0100 CET.
   const arrivedAt = Date.parse(annotations[arrivalAnnotation]?.split(' ', 3).join(' ') ?? '');
   return {
@@ -78,7 +86,9 @@ export function virtualMachineOf(pod: CoreObject): VirtualMachineReference | und
     uid: instance.uid,
     dns: dnsOf(pod),
     ...(isIncoming ? { incoming: true } : {}),
-    ...(isIncoming && runsGuest ? { arrived: true, readyWithin: secondsUntilReady(pod) } : {}),
+    ...(isIncoming && runsGuest ? { arrived: true } : {}),
+    ...(isIncoming && isCompleted ? { completed: true, readyWithin: secondsUntilReady(pod) } : {}),
+    ...(hasLivenessProbe(pod) ? { hasLivenessProbe: true } : {}),
     ...(Number.isNaN(arrivedAt) ? {} : { arrivedAt }),
     ...(hasGuestExited(pod) ? { exited: true } : {}),
   };
@@ -172,7 +182,8 @@ function runs({ spec = {}, status = {} }: VirtualMachineObject): boolean {
   const isStopped = status.printableStatus === 'Stopped';
   // Releases without `status.runStrategy` start a failed machine again without a request.
   if (runStrategy === 'RerunOnFailure') return !isStopped || status.runStrategy !== runStrategy;
-  return runStrategy === 'Manual' && status.created === true && !isStopped;
+  // This also holds for `Once` and `WaitAsReceiver`.
+  return runStrategy !== undefined && runStrategy !== 'Halted' && status.created === true && !isStopped;
 }
 
 function mainMacOf({ spec }: VirtualMachineObject): string | undefined {

@@ -78,7 +78,7 @@ export interface ServiceLink extends Wiring {
   readonly end: LinkEnd;
   /** What the node may use. */
   readonly offered: readonly LinkedPort[];
-  /** Probed ports of virtual machines that are migrating to this node. */
+  /** Probed ports of virtual machines that are migrating to or from this node. */
   readonly probes: readonly ProbedPort[];
   /** The endpoints of exposed Services. */
   readonly exposed: readonly Relay[];
@@ -145,7 +145,8 @@ const vpcsOfPods: Derivation<AgentInputs, readonly string[]> = {
   compute(world, node) {
     const subnets = world.all('IP').flatMap((key) => {
       const ip = world.get('IP', key);
-      return ip && isOnNode(ip, node) ? [ip.spec.subnet] : [];
+      const source = ip?.sourcePod === undefined ? undefined : world.get('Pod', `${ip.meta.namespace}/${ip.sourcePod}`);
+      return ip && (isOnNode(ip, node) || source?.node === node) ? [ip.spec.subnet] : [];
     });
     return [...new Set([...new Set(subnets)].flatMap((name) => world.get('Subnet', name)?.spec.vpc ?? []))].sort(
       compare,

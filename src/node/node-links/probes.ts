@@ -3,10 +3,11 @@
  * connections to the node link of the pod's Vpc, at a port that stands for the pod's address and port.
  */
 import { createHash } from 'node:crypto';
-import { ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
+import { ipMigratingFrom, ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
-import type { Derivation } from '../../store/store.ts';
+import { hostPort } from '../../net/text.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
@@ -17,7 +18,7 @@ export interface ProbedPort {
   readonly port: number;
   /** The port of the link that stands for it. */
   readonly standIn: number;
-  /** The pod's virtual machine still runs on another node, so the probe takes the service link. */
+  /** The pod's virtual machine runs on another node, so the probe takes the service link. */
   readonly isRemote?: true;
 }
 
@@ -69,14 +70,16 @@ export const nodeProbes: Derivation<AgentInputs, NodeProbes, [node: string]> = {
     // What the node reaches without a link is never led elsewhere: the API server, nodes, and pods of Vpcs with a nodeAttachment.
     const peers = world.derive(kubeletPeers, '');
     const pods = world.all('Pod').flatMap((key) => world.derive(probedPod, node, key) ?? []);
-    const inOrder = [...pods.filter(({ isLinked }) => !isLinked), ...pods.filter(({ isLinked }) => isLinked)];
+    // A migrating machine comes last, so that it takes no probes from a pod that runs here.
+    const rank = ({ isLinked, isRemote }: ProbedPod): number => (isRemote ? 2 : Number(isLinked));
+    const inOrder = pods.sort((a, b) => rank(a) - rank(b));
     for (const { key, vpc, isLinked, isRemote, addresses, ports } of inOrder) {
       for (const address of addresses.filter((each) => !peers.has(each))) {
         for (const port of ports) {
           const socket = `${address} ${port}`;
           const winner = owners.get(socket);
           if (winner !== undefined) {
-            if (isLinked) conflicts.set(key, { winner, address, port });
+            if (isLinked || isRemote) conflicts.set(key, { winner, address, port });
             continue;
           }
           owners.set(socket, key);
@@ -90,6 +93,19 @@ export const nodeProbes: Derivation<AgentInputs, NodeProbes, [node: string]> = {
     return { byVpc, conflicts };
   },
 };
+
+/** Why a virtual machine can't migrate to a pod of this node. The allocator refuses all other pods with such a conflict. */
+export function migrationRefusal(
+  world: World<AgentInputs>,
+  node: string,
+  pod: { readonly namespace: string; readonly name: string },
+): string | undefined {
+  if (ipMigratingTo(world, pod) === undefined) return undefined;
+  if ((world.get('NodeNetwork', node)?.privateProbes ?? 'Supported') !== 'Supported') return undefined;
+  const conflict = world.derive(nodeProbes, node).conflicts.get(`${pod.namespace}/${pod.name}`);
+  if (!conflict) return undefined;
+  return `The virtual machine can't migrate to node ${node}, because the kubelet there already probes a pod of another Vpc at the same address and port, ${hostPort(conflict.address, conflict.port)}. Migrate the machine to another node, or probe another port.`;
+}
 
 /** A pod that the kubelet of a node calls. */
 interface ProbedPod {
@@ -108,7 +124,7 @@ const probedPod: Derivation<Inputs, ProbedPod | undefined, [node: string, pod: s
   compute(world, node, key) {
     const pod = world.get('Pod', key);
     if (pod?.node !== node || pod.hostNetwork || pod.terminal || !pod.probePorts) return undefined;
-    const migrating = pod.virtualMachine && ipMigratingTo(world, pod.meta);
+    const migrating = pod.virtualMachine && (ipMigratingTo(world, pod.meta) ?? ipMigratingFrom(world, pod));
     const ipKey = migrating ?? ipOfPod(world, pod.meta);
     const ip = ipKey === undefined ? undefined : world.get('IP', ipKey);
     const vpc = ip && world.get('Subnet', ip.spec.subnet)?.spec.vpc;

@@ -1,6 +1,6 @@
 /**
  * During a live migration, the kubelet of the new node already probes the machine, which still runs on the old node. A failed liveness probe
- * would kill the new pod, and with it the migration.
+ * would kill the new pod, and with it the migration. After the move, the same holds for the old pod until it has sent all of the guest's memory.
  */
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
@@ -15,9 +15,13 @@ export interface RemoteProber {
 }
 
 /** Who probes an IP from another node. This follows the IP's status, so that the controller and that node's agent agree. */
-export function remoteProberOf(world: World<Inputs>, { meta, spec, movingTo }: IPFacts): RemoteProber | undefined {
-  if (movingTo === undefined || spec.interface !== mainInterface) return undefined;
-  const pod = world.get('Pod', `${meta.namespace}/${movingTo}`);
+export function remoteProberOf(
+  world: World<Inputs>,
+  { meta, spec, movingTo, sourcePod }: IPFacts,
+): RemoteProber | undefined {
+  const name = movingTo ?? sourcePod;
+  if (name === undefined || spec.interface !== mainInterface) return undefined;
+  const pod = world.get('Pod', `${meta.namespace}/${name}`);
   return pod?.probePorts && { node: pod.node, ports: pod.probePorts };
 }
 

@@ -1,7 +1,7 @@
 /**
  * The service link of a private Vpc, through which nodes reach its offered, exposed and shared Services. The node link can't do that: it has the same
  * address on every node, so a pod's answer would end on the pod's own node. Here each node has its own port and address.
- * For the same reason, a node uses this link to probe a virtual machine that is migrating to it.
+ * For the same reason, a node uses this link to probe a virtual machine that is migrating to or from it.
  */
 
 import { createHash } from 'node:crypto';

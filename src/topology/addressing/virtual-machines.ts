@@ -1,10 +1,12 @@
 /** The addresses of virtual machines: which survive a restart, and which a stopped machine keeps (`Subnet.spec.retain`). */
 
+import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsOfMachine, podsOfMachine } from '../../model/indexes.ts';
 import type { Keeper } from '../../model/kubernetes/stateful-sets.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { World } from '../../store/store.ts';
+import { permission } from './subnet-selection.ts';
 
 /** For whom the IP of a pod that runs a virtual machine is retained: the VirtualMachine, or its instance if it has none. */
 export function machineOf(world: World<Inputs>, { meta, virtualMachine }: Inputs['Pod']): Keeper | undefined {
@@ -32,31 +34,51 @@ export function keepsMachineAddress(
   const machine = world.get('VirtualMachine', `${namespace}/${name}`);
   // Deleted without its IP, which will have no owner and then waits for a new one.
   if (!machine || machine.meta.uid !== uid || (machine.meta.deleting && !machine.orphans)) return false;
-  return machine.runs || world.get('Subnet', subnet)?.spec.retain.includes('VirtualMachines') === true;
+  if (machine.runs || world.get('Subnet', subnet)?.spec.retain.includes('VirtualMachines')) return true;
+  // KubeVirt can create the pod before it has updated the machine's status.
+  return podsOf(world, `${namespace}/${name}`).some((pod) => isLive(pod) && !pod.meta.deleting);
 }
 
+/** All pods of a machine, by the machine's key. */
+export const podsOf = (world: World<Inputs>, machine: string): readonly Inputs['Pod'][] =>
+  world.list(podsOfMachine, machine).map((key) => world.get('Pod', key)!);
+
+/** Whether the guest's container in a pod runs, or is still to start. */
+export const isLive = ({ terminal, virtualMachine }: Inputs['Pod']): boolean => !terminal && !virtualMachine?.exited;
+
 /** Of the pods of one machine, the one in which the guest runs or starts. */
-export const guestPodAmong = (pods: readonly Inputs['Pod'][]): Inputs['Pod'] | undefined =>
-  pods
-    .filter(({ terminal, virtualMachine }) => !terminal && !virtualMachine?.exited)
-    .filter(({ virtualMachine }) => !virtualMachine?.incoming || virtualMachine.arrived)
-    .sort((a, b) => byAge(b, a))[0];
+export function guestPodAmong(pods: readonly Inputs['Pod'][]): Inputs['Pod'] | undefined {
+  const live = pods.filter(isLive).sort((a, b) => byAge(b, a));
+  const reported = live.find(({ virtualMachine }) => !virtualMachine?.incoming || virtualMachine.arrived);
+  // The old pod can end before KubeVirt has reported the move.
+  return reported ?? live.find(({ meta }) => !meta.deleting);
+}
+
+type RetentionNotice = { readonly reason: string; readonly message: string };
+
+/** If a Subnet selects a machine's pod but does not permit its namespace, the addresses belong to the pod. */
+function unpermittedNotices(world: World<Inputs>, key: string): readonly RetentionNotice[] {
+  const pod = guestPodAmong(podsOf(world, key));
+  const ip = pod && world.get('IP', ipOfPod(world, pod.meta) ?? '');
+  const subnet = ip?.made ? world.get('Subnet', ip.spec.subnet) : undefined;
+  if (!pod || !subnet || !permission(world, subnet, pod.meta.namespace)) return [];
+  const message = `This machine loses its addresses and MAC at every restart and live migration, because Subnet ${subnet.meta.name} does not permit namespace ${pod.meta.namespace} to keep addresses. Ask the network admin to add the namespace to spec.allowedNamespaces of that Subnet, and then restart the machine.`;
+  return [{ reason: 'AddressNotRetained', message }];
+}
 
 /** The warnings for a VirtualMachine whose addresses a stop would release, one for each Subnet. */
-export function retentionNotices(
-  world: World<Inputs>,
-  key: string,
-): readonly { readonly reason: string; readonly message: string }[] {
+export function retentionNotices(world: World<Inputs>, key: string): readonly RetentionNotice[] {
   const subnets = world
     .list(ipsOfMachine, key)
     .map((each) => world.get('IP', each)!)
     .filter(({ keptFor }) => keptFor?.kind === 'VirtualMachine')
     .map(({ spec }) => spec.subnet);
-  return [...new Set(subnets)].flatMap((subnet) => {
+  const notices = [...new Set(subnets)].flatMap((subnet) => {
     const retain = world.get('Subnet', subnet)?.spec.retain;
     if (retain === undefined || retain.includes('VirtualMachines')) return [];
     const wanted = retain === 'StatefulSets' ? 'StatefulSetsAndVirtualMachines' : 'VirtualMachines';
     const message = `This machine loses its addresses and MAC in Subnet ${subnet} when it is stopped. To keep them, ask the network admin to set retain: ${wanted} for that Subnet.`;
     return [{ reason: 'AddressNotRetained', message }];
   });
+  return [...unpermittedNotices(world, key), ...notices];
 }

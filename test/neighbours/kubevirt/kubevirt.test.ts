@@ -84,11 +84,26 @@ describe('KubeVirt and Multus', function () {
     await assertAnswers(await pathsTo(machine));
   }
 
+  async function restart(machine: Machine): Promise<void> {
+    const { main } = await interfacesOf(machine);
+    const path = `/apis/subresources.kubevirt.io/v1/namespaces/${namespace}/virtualmachines/${machine.name}/restart`;
+    await shell(cluster, `echo {} | kubectl replace --raw ${path} -f -`);
+    await wait(`pod/${main.pod}`, 'delete');
+    await assertReachable(machine);
+  }
+
+  /** KubeVirt starts no migration while a sidecar keeps the unused pod of an earlier one running. */
+  async function deleteUnusedPods(machine: Machine): Promise<void> {
+    const { pod } = (await interfacesOf(machine)).main;
+    await kubectl('delete', 'pods', '-l', `app=${machine.name}`, '--field-selector', `metadata.name!=${pod}`);
+  }
+
   /** Also asserts that the machine keeps its record in a headless Service, and that the nodes' BFD session stays up. */
   async function underTraffic(machine: Machine, action: () => Promise<unknown>): Promise<void> {
     const paths = await pathsTo(machine);
     const since = new Date().toISOString();
-    const query = ['+short', '@10.96.0.10', `${machine.name}-headless.${namespace}.svc.cluster.local`];
+    // TCP, because the userspace datapath loses single tunnel packets whenever a node's interfaces change (docs/contribute/kubevirt.md).
+    const query = ['+short', '+tcp', '@10.96.0.10', `${machine.name}-headless.${namespace}.svc.cluster.local`];
     const resolve = () => client.from('dig', query).then(({ stdout }) => stdout.trim(), String);
     await eventually('the headless Service has the machine', 30, async () => (await resolve()) === paths[0]!.address);
     const answers: Promise<string>[] = [];
@@ -138,14 +153,16 @@ describe('KubeVirt and Multus', function () {
         );
         await assertReachable(machine);
       });
+      beforeEach(() => deleteUnusedPods(machine));
       after(() => kubectl('delete', `vm/${name}`, '--wait=false'));
 
-      it('gets its macAddress, cluster DNS, its host name and one default route', async () => {
+      it('gets its macAddress, cluster DNS, its host name, its MTU and one default route', async () => {
         assert.equal((await interfacesOf(machine)).second.mac, machine.mac);
         const said = await inGuest(machine, 'cat /tmp/lease.eth0; ip route');
         // passt answers inside the pod. It sends a host name only with --hostname, which KubeVirt 1.9 does not pass.
         const hostname = name === 'passt' ? [] : [`hostname=${name}`];
-        for (const expected of ['dns=10.96.0.10', 'search=office.svc.cluster.local', ...hostname])
+        const mtu = name === 'passt' ? 65_520 : await shown('vsub/office', '.status.mtu');
+        for (const expected of ['dns=10.96.0.10', 'search=office.svc.cluster.local', `mtu=${mtu} `, ...hostname])
           assert.ok(said.includes(expected), said);
         assert.deepEqual(said.match(/(?<=^default .* dev )\w+/gm), ['eth0'], said);
       });
@@ -180,11 +197,7 @@ describe('KubeVirt and Multus', function () {
 
       it('keeps its addresses in a restart, and through a stop', async () => {
         const before = await identity();
-        const { main } = await interfacesOf(machine);
-        const restart = `/apis/subresources.kubevirt.io/v1/namespaces/${namespace}/virtualmachines/${name}/restart`;
-        await shell(cluster, `echo {} | kubectl replace --raw ${restart} -f -`);
-        await wait(`pod/${main.pod}`, 'delete');
-        await assertReachable(machine);
+        await restart(machine);
         await runStrategy('Halted');
         await wait(`vm/${name}`, 'jsonpath={.status.printableStatus}=Stopped');
         await runStrategy('Always');
@@ -241,6 +254,41 @@ describe('KubeVirt and Multus', function () {
         assert.equal((await interfacesOf(machine)).main.pod, main.pod);
       });
 
+      it('stays in its Services when the old pod ends before KubeVirt has reported the move', async () => {
+        const { main } = await interfacesOf(machine);
+        const scale = (replicas: number) =>
+          cluster.kubectl('scale', '-n', 'kubevirt', 'deployment/virt-controller', `--replicas=${replicas}`);
+        await underTraffic(machine, async () => {
+          const migration = await startMigration(cluster, name);
+          await wait(migration, 'jsonpath={.status.phase}=Running');
+          await scale(0);
+          await wait(`pod/${main.pod}`, 'condition=Ready=False').finally(() => scale(1));
+          await wait(migration, 'jsonpath={.status.phase}=Succeeded');
+          await untilLeft(machine, main.pod);
+        });
+      });
+
+      it('passes its liveness probe on both nodes during a long post-copy migration', async function () {
+        // QEMU needs this setting, which applies to the whole test machine.
+        if ((await readFile('/proc/sys/vm/unprivileged_userfaultfd', 'utf8').catch(String)) !== '1\n') this.skip();
+        const livenessProbe = { tcpSocket: { port: guestPorts.echo }, initialDelaySeconds: 30, timeoutSeconds: 10 };
+        // With a CPU limit, KubeVirt migrates through one connection. Debian's QEMU can't do post-copy through several.
+        const spec = { livenessProbe, domain: { resources: { limits: { cpu: '2' } } } };
+        await kubectl('patch', `vm/${name}`, '--type=merge', '-p', JSON.stringify({ spec: { template: { spec } } }));
+        await restart(machine);
+        const { main } = await interfacesOf(machine);
+        const files = '-f post-copy.yaml -f slow-migrations.yaml';
+        await shell(cluster, `kubectl apply ${files}`);
+        await underTraffic(machine, async () => {
+          const migration = await startMigration(cluster, name);
+          await wait(`vmi/${name}`, 'jsonpath={.status.migrationState.mode}=PostCopy');
+          await cluster.wait(migration, 'jsonpath={.status.phase}=Succeeded', 300, '-n', namespace);
+          await untilLeft(machine, main.pod);
+        }).finally(() => shell(cluster, `kubectl delete ${files}`));
+        const events = await kubectl('get', 'events', '--field-selector', `involvedObject.name=${main.pod}`);
+        assert.doesNotMatch(events, /failed liveness probe/);
+      });
+
       if (name !== 'db') return;
 
       it('keeps its macAddress from a second machine, for which why names the cause', async () => {
@@ -295,4 +343,11 @@ describe('KubeVirt and Multus', function () {
         });
       });
     });
+
+  describe("the guide's last commands", () => {
+    it('remove the machines and their networks', async () => {
+      await shell(cluster, `kubectl delete gateways.subnetes.io/edge --wait=false\n${guideBlocks('sh').at(-1)}`);
+      assert.doesNotMatch(await cluster.kubectl('get', 'vsub,vpcs.subnetes.io,ips.subnetes.io', '-A'), /office/);
+    });
+  });
 });

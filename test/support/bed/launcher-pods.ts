@@ -45,3 +45,10 @@ export async function reportArrival(cluster: Cluster, { name, namespace }: Runni
     metadata: { annotations },
   });
 }
+
+/** Marks the target of a migration as KubeVirt does when all memory is copied. In post-copy mode, that is long after the arrival. */
+export async function reportCompletion(cluster: Cluster, { name, namespace }: RunningPod, node: string): Promise<void> {
+  await cluster.bed.kube.api.call('PATCH', `/api/v1/namespaces/${namespace}/pods/${name}`, {
+    metadata: { labels: { 'kubevirt.io/nodeName': node } },
+  });
+}

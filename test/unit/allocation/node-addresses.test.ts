@@ -44,6 +44,13 @@ describe('the addresses of a node', () => {
       found?.message ?? '',
       /node n1 can't probe pod blue\/db, because a pod of another namespace .*10\.1\.0\.2:5432\. Use another port/,
     );
+    const ofMachine = object({
+      kind: 'IP',
+      metadata: { name: madeIp('red', 'db', 'red', ['10.1.0.2']).metadata.name, namespace: 'red' },
+      spec: { subnet: 'red', addresses: ['10.1.0.2'], target: { kind: 'VirtualMachine', name: 'machine' } },
+      status: { uid: 'uid-of-red-db', node: 'n1', pod: 'db' },
+    });
+    assert.equal(refusal(probed('blue', 5432), ofMachine)?.reason, 'AddressTaken', 'the holder is a virtual machine');
     assert.equal(refusal(probed('blue', 5433)), undefined, 'another port');
     assert.equal(refusal(probed('blue', 5432, 'n2')), undefined, 'another node');
     assert.equal(refusal(pod('blue', 'db')), undefined, 'no probe');

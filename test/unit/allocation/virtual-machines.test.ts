@@ -10,9 +10,14 @@ import { trimmed } from '../../../src/model/kubernetes/trim.ts';
 import { trimmedMachine } from '../../../src/model/kubernetes/virtual-machines.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { macToAdopt, requestedMac } from '../../../src/topology/addressing/requested-macs.ts';
-import { machineOf, retentionNotices } from '../../../src/topology/addressing/virtual-machines.ts';
+import {
+  guestPodAmong,
+  machineOf,
+  podsOf,
+  retentionNotices,
+} from '../../../src/topology/addressing/virtual-machines.ts';
 import { storeOf, translate } from '../../support/laws/controller-line.ts';
-import { type AnyObject, config, namespace, node, object, subnet, vpc } from '../../support/laws/objects.ts';
+import { type AnyObject, config, madeIp, namespace, node, object, subnet, vpc } from '../../support/laws/objects.ts';
 
 const owner = (kind: string, uid: string) => ({ apiVersion: 'kubevirt.io/v1', kind, name: 'm', uid });
 const launcher = (name: string, nodeName: string, instance: string, more: object = {}): AnyObject =>
@@ -91,6 +96,17 @@ describe('the IP of a virtual machine', () => {
     const failed = { ...launcher('p2', 'n2', 'i1', incoming), status };
     assert.equal(chassisOf(launcher('p1', 'n1', 'i1'), failed, ip(onFirst)), 'n1');
     assert.equal(needs('p2', failed, ip()), 'nothing');
+  });
+
+  it('forgets a target that is being deleted, because its node may never confirm that', () => {
+    const deleted = launcher('p2', 'n2', 'i1', { ...incoming, deletionTimestamp: '2026-01-02T00:00:00Z' });
+    assert.equal(chassisOf(launcher('p1', 'n1', 'i1'), deleted, ip(onFirst)), 'n1');
+  });
+
+  it('is found in the new pod if the old one ends before KubeVirt has reported the move', () => {
+    const guestPod = (old: AnyObject) =>
+      guestPodAmong(podsOf(storeOf([old, launcher('p2', 'n2', 'i1', incoming)]).world, 't/m'))?.meta.name;
+    assert.deepEqual([guestPod(launcher('p1', 'n1', 'i1')), guestPod(ended(launcher('p1', 'n1', 'i1')))], ['p1', 'p2']);
   });
 
   it('waits for the former pod of a machine that starts again', () => {
@@ -172,6 +188,38 @@ describe('the IP of a virtual machine', () => {
   const kept = { labels: { [labels.managedBy]: 'controller' }, ownerReferences: [owner('VirtualMachine', 'vm')] };
   const withSpec = (base: AnyObject, spec: object): AnyObject => ({ ...base, spec: { ...base.spec, ...spec } });
 
+  it('is bound with every run strategy, also before the machine has a status', () => {
+    for (const runStrategy of ['Always', 'Manual', 'RerunOnFailure', 'Once', 'WaitAsReceiver'])
+      assert.equal(
+        needs('p1', asWatched({ runStrategy }), launcher('p1', 'n1', 'i1'), ip({}, kept)),
+        'bind',
+        runStrategy,
+      );
+    const done = asWatched({ runStrategy: 'Once' }, { created: true, printableStatus: 'Stopped' });
+    const { world } = storeOf([...small, done, ended(launcher('p1', 'n1', 'i1')), ip({}, kept)]);
+    assert.equal(ipStep(world, 't/m'), 'delete');
+  });
+
+  it('says how to move an interface for which another Subnet is chosen now', () => {
+    const message = (retained: AnyObject, other: AnyObject) => {
+      const store = storeOf([...small, machine({ running: true }), launcher('p1', 'n1', 'i1'), retained, other]);
+      store.put('Port', 't.m', { up: true, addresses: ['10.1.0.9'] });
+      store.put('Programming', 'IP/t/m', { state: 'programmed' } as Inputs['Programming']);
+      return report(store.world, 't/m')!.verdicts.Ready!.message;
+    };
+    const preferred = subnet('next', 'a', ['10.2.0.0/24'], { namespaceSelector: {}, priority: 1 });
+    assert.equal(message(ip(onFirst, kept), preferred), '', 'its own Subnet still selects the pod');
+    const second = withSpec(ip({ ...onFirst, attachment: { name: 'storage' } }, kept), { interface: 'net1' });
+    const attachment = (name: string) =>
+      object({
+        kind: 'NetworkAttachment',
+        metadata: { name: 'storage', namespace: 't' },
+        spec: { podSelector: {}, interface: 'net1', subnet: name },
+      });
+    assert.equal(message(second, attachment('web')), '');
+    assert.match(message(second, attachment('next')), /keeps its address in Subnet web, but Subnet next serves it now/);
+  });
+
   it('takes a changed macAddress, unless a user has fixed its MAC', () => {
     const adopted = (existing: AnyObject) => {
       const { world } = storeOf([...small, launcher('p1', 'n1', 'i1'), withMac({ bridge: {} }), existing]);
@@ -233,6 +281,9 @@ describe('the IP of a virtual machine', () => {
     assert.match(notices(ip({}, kept))[0]!.message, /retain: VirtualMachines/);
     assert.deepEqual(notices(ip({}, kept), keeps('VirtualMachines')), []);
     assert.deepEqual(notices(ip()), [], "a user's IP stays");
+    const closed = subnet('web', 'a', ['10.1.0.0/24'], { namespaceSelector: {}, allowedNamespaces: { from: 'None' } });
+    const ofPod = [launcher('p1', 'n1', 'i1'), madeIp('t', 'p1', 'web', ['10.1.0.9'])];
+    assert.match(notices(closed, ...ofPod)[0]!.message, /every restart and live migration, .* spec.allowedNamespaces/);
   });
 
   it("tells the guest its pod's DNS settings, unless the Subnet names others", () => {

@@ -1,7 +1,7 @@
 // Which probes a node leads to the links of private Vpcs.
 import assert from 'node:assert/strict';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { nodeProbes, standInsOf } from '../../../src/node/node-links/probes.ts';
+import { migrationRefusal, nodeProbes, standInsOf } from '../../../src/node/node-links/probes.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import {
@@ -61,6 +61,26 @@ describe('the probes of a node', () => {
     const seen = { hostNetworks: [{ cidr: '10.1.0.2/32', use: 'APIServer' }] };
     const report = object({ kind: 'NodeNetwork', metadata: { name: 'n1' }, status: seen });
     assert.deepEqual(probesOf(report, ...world('red', ready(6443))).steered, [], 'behind a load balancer');
+  });
+
+  it('stay with a pod when a virtual machine with its address and port wants to migrate here', () => {
+    const arriving = (port: number) => {
+      const launcher = probed('blue', ready(port));
+      const ownerReferences = [{ apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance', name: 'm', uid: 'i' }];
+      const ip = object({
+        kind: 'IP',
+        metadata: { name: 'm', namespace: 'blue' },
+        spec: { subnet: 'blue', addresses: ['10.1.0.2'], target: { kind: 'VirtualMachine', name: 'm' } },
+        status: { uid: 'old', node: 'n2', pod: 'old', migration: { node: 'n1', pod: 'p' } },
+      });
+      const owned = { ...launcher, metadata: { ...launcher.metadata, ownerReferences } };
+      return [vpc('blue'), subnet('blue', 'blue', ['10.1.0.0/24']), owned, ip, ...world('red', ready(22))];
+    };
+    const refusal = (port: number) =>
+      migrationRefusal(storeWith(arriving(port)).world, 'n1', { namespace: 'blue', name: 'p' });
+    assert.deepEqual(probesOf(...arriving(22)).steered, ['red 10.1.0.2:22']);
+    assert.match(refusal(22) ?? '', /can't migrate to node n1, .* 10.1.0.2:22\. Migrate the machine to another node/);
+    assert.equal(refusal(23), undefined);
   });
 
   it('keep their stand-in ports when a pod with the same hash comes or goes', () => {

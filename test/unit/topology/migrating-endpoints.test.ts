@@ -1,6 +1,6 @@
 /** A Service keeps a machine through the states that KubeVirt 1.9 gives its pods in a live migration. */
 import assert from 'node:assert/strict';
-import { readinessClockOf } from '../../../src/topology/addressing/migrating-endpoints.ts';
+import { departureClockOf, readinessClockOf } from '../../../src/topology/addressing/migrating-endpoints.ts';
 import { slicesToWrite } from '../../../src/topology/attachments/endpoint-slices.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, object } from '../../support/laws/objects.ts';
@@ -56,6 +56,7 @@ function listedBehind(clusterIP: string, ...steps: readonly Step[]): string {
       }),
     ]);
     store.put('Clock', readinessClockOf('t/p2'), { startedAt: '', expired: /ready|late/.test(step.p2 ?? '') });
+    store.put('Clock', departureClockOf('t/p1'), { startedAt: '', expired: /late/.test(step.p1 ?? '') });
     const slices = store.world.derive(slicesToWrite, 't/s');
     written = slices.map((slice) => object({ kind: 'EndpointSlice', ...slice } as never));
     return slices[0]?.endpoints?.map(({ targetRef }) => targetRef?.name).join() ?? '-';
@@ -82,7 +83,14 @@ describe("the controller's EndpointSlice for a migrating machine", () => {
   });
 
   it('does not list a machine that failed its probe before the move', () => {
-    assert.equal(listedAfter(copying, { p1: '', p2: '' }, moved), 'p1 - -');
+    const unready = { p1: '', p2: '' };
+    assert.equal(listedAfter({ p1: '' }, unready, moved), '- - -');
+    assert.equal(listedAfter(copying, unready, { p1: 'late', p2: '' }, moved), 'p1 p1 - -');
+  });
+
+  it('stays when the old pod turns unready before KubeVirt has reported the move', () => {
+    assert.equal(listedAfter(copying, { p1: '', p2: '' }, { p1: '', p2: 'arrived' }, moved), 'p1 p1 p2 p2');
+    assert.equal(listedAfter(copying, { p1: '', p2: '' }, { p1: 'exited late', p2: '' }, moved), 'p1 p1 p1 p2');
   });
 
   it('ends when the new pod does not become ready in time, or is deleted', () => {
@@ -90,6 +98,6 @@ describe("the controller's EndpointSlice for a migrating machine", () => {
   });
 
   it('ends with a cancelled migration', () => {
-    assert.equal(listedAfter(copying, { ...copying, p2: 'exited' }), 'p1 -');
+    for (const p2 of ['exited', 'deleting']) assert.equal(listedAfter(copying, { ...copying, p2 }), 'p1 -');
   });
 });

@@ -92,14 +92,14 @@ describe('the clock', () => {
 
   it("continues the wait for a migrated machine's pod after a restart, and otherwise ignores the date of its node", () => {
     const { clock, facts, time } = setUp();
-    const isOver = (name: string, arrival: string) => {
+    const isOver = (name: string, arrival: string, guestNode = 'n2') => {
       const metadata = {
         uid: name,
         ownerReferences: [{ apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance' }],
-        labels: { 'kubevirt.io/migrationJobUID': 'x' },
+        labels: { 'kubevirt.io/migrationJobUID': 'x', 'kubevirt.io/nodeName': guestNode },
         annotations: { 'kubevirt.io/migration-target-ready-timestamp': arrival },
       };
-      clock.putPod(name, sources.Pod.facts({ metadata } as never));
+      clock.putPod(name, sources.Pod.facts({ metadata, spec: { nodeName: 'n2' } } as never));
       return facts.get(`Pod ${name}`)?.expired;
     };
     const [minuteAgo, twentySecondsAgo] = ['2025-12-31 23:59:00 +0000 UTC', '2026-01-01 00:59:40 +0100 CET'];
@@ -108,6 +108,19 @@ describe('the clock', () => {
     assert.equal(isOver('b', twentySecondsAgo), true);
     time.up += 3_600_000;
     assert.equal(isOver('d', minuteAgo), false);
+    assert.equal(isOver('e', minuteAgo, 'n1'), undefined, 'post-copy still runs');
+    clock.stop();
+  });
+
+  it("counts ten seconds whenever a machine's pod stops being ready", () => {
+    const { clock, facts, time } = setUp();
+    const isOver = (ready: boolean) => {
+      clock.putPod('a', { meta: { uid: 'a' }, ready, virtualMachine: {} } as Inputs['Pod']);
+      return facts.get('Departure a')?.expired;
+    };
+    assert.equal(isOver(false), false);
+    time.up += 10_000;
+    assert.deepEqual([isOver(false), isOver(true), isOver(false)], [true, undefined, false]);
     clock.stop();
   });
 
