@@ -3,7 +3,7 @@ import { balancedLabel } from '../../src/api/group.ts';
 import { defaultName } from '../../src/api/index.ts';
 import type { Selection } from '../../src/kube/index.ts';
 import type { SourceKind } from '../../src/model/sources.ts';
-import type { DepartedMachine, WatchNeeds } from '../../src/node/watch-needs.ts';
+import type { DepartingMachine, WatchNeeds } from '../../src/node/watch-needs.ts';
 
 /** One watch. */
 export interface Watched extends Selection {
@@ -45,7 +45,7 @@ const boundIPs = (node: string): Watched => ({ kind: 'IP', fieldSelector: `statu
 /** Those of virtual machines that are moving here. */
 const movingIPs = (node: string): Watched => ({ kind: 'IP', fieldSelector: `status.migration.node=${node}` });
 /** No field selects these IPs by their old node, because a CRD may have only eight selectable fields. */
-const departedIPs = ({ namespace, name }: DepartedMachine): Watched => ({
+const departingIPs = ({ namespace, name }: DepartingMachine): Watched => ({
   kind: 'IP',
   namespace,
   fieldSelector: `spec.target.name=${name},status.node!=`,
@@ -65,7 +65,7 @@ export class WatchChoice {
   readonly #onChange: (watches: readonly Watched[]) => void;
   readonly #times: typeof TIMES;
   #needs: WatchNeeds | undefined;
-  #departed: readonly DepartedMachine[] = [];
+  #departing: readonly DepartingMachine[] = [];
   /** Since when each need exists that must last before it counts. */
   #since = new Map<string, number>();
   /** The watches of namespaces, with the end of their time; `undefined` while they are needed. */
@@ -87,9 +87,9 @@ export class WatchChoice {
   }
 
   /** Takes the needs that follow from the store; `undefined` asks for all watches. */
-  need(needs: WatchNeeds | undefined, departed: readonly DepartedMachine[] = []): void {
+  need(needs: WatchNeeds | undefined, departing: readonly DepartingMachine[] = []): void {
     this.#needs = needs;
-    this.#departed = departed;
+    this.#departing = departing;
     this.#choose();
   }
 
@@ -118,7 +118,7 @@ export class WatchChoice {
   #choose(): void {
     if (this.#stopped) return;
     clearTimeout(this.#timer);
-    this.#watches = [...(this.#needs ? this.#narrow(this.#needs) : this.#all()), ...this.#departed.map(departedIPs)];
+    this.#watches = [...(this.#needs ? this.#narrow(this.#needs) : this.#all()), ...this.#departing.map(departingIPs)];
     this.#onChange(this.#watches);
   }
 

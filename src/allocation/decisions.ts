@@ -4,7 +4,7 @@
  */
 import type { SubnetStatus } from '../api/index.ts';
 import { systemNamespace } from '../api/index.ts';
-import { mainInterface } from '../model/addressing/pod-ip.ts';
+import { mainInterface, nodesOfIP } from '../model/addressing/pod-ip.ts';
 import type { Inputs, IPFacts } from '../model/facts.ts';
 import { claimedAddresses } from '../model/indexes.ts';
 import { type Address, formatAddress } from '../net/address.ts';
@@ -60,12 +60,11 @@ export class Decisions {
     this.#knowsUplinks = knowsUplinks;
   }
 
-  /** Notes what an IP holds, and on which node. Returns whether it has just left its node. */
+  /** Notes what an IP holds, and on which node. Returns whether it has just left a node. */
   putIP(key: string, ip: IPFacts): boolean {
     this.#claims.put(key, ip);
     if (!ip.bound || ip.spec.interface !== mainInterface) return this.#byNode.remove(key);
-    this.#noteOnNode(key, ip.bound.node, claimedAddresses(ip));
-    return false;
+    return this.#noteOnNodes(key, nodesOfIP(this.#store.world, ip), claimedAddresses(ip));
   }
 
   /** Notes that an IP is gone, or that it will not be created. */
@@ -224,11 +223,11 @@ export class Decisions {
     // The kubelet probes eth0.
     if (networkInterface !== mainInterface) return undefined;
     const conflict = this.#byNode.conflict(world, key, pod, addresses);
-    if (!conflict) this.#noteOnNode(key, pod.node, texts);
+    if (!conflict) this.#noteOnNodes(key, [pod.node], texts);
     return conflict;
   }
 
-  #noteOnNode(key: string, node: string, addresses: readonly string[]): void {
-    if (this.#knowsNode(node)) this.#byNode.put(key, node, addresses);
+  #noteOnNodes(key: string, nodes: readonly string[], addresses: readonly string[]): boolean {
+    return this.#byNode.put(key, nodes.filter(this.#knowsNode), addresses);
   }
 }

@@ -19,12 +19,14 @@ export class NodeAddresses {
   readonly #holders = new Map<string, SmallSet<string>>();
   readonly #places = new Map<string, readonly string[]>();
 
-  /** Notes the addresses of an IP on a node. */
-  put(key: string, node: string, addresses: readonly string[]): void {
+  /** Notes the addresses of an IP on its nodes, of which a migrating machine has two. Returns whether the IP has left a node. */
+  put(key: string, nodes: readonly string[], addresses: readonly string[]): boolean {
+    const before = this.#places.get(key) ?? [];
     this.remove(key);
-    const places = addresses.map((address) => `${node} ${address}`);
+    const places = nodes.flatMap((node) => addresses.map((address) => `${node} ${address}`));
     for (const place of places) this.#holders.set(place, plus(this.#holders.get(place), key));
     this.#places.set(key, places);
+    return before.some((place) => !places.includes(place));
   }
 
   /** Notes that an IP is gone, or bound to no pod. Returns whether it was on a node. */

@@ -48,19 +48,20 @@ export function watchNeeds(world: World<AgentInputs>, node: string): WatchNeeds 
   };
 }
 
-/** A virtual machine whose IPs have moved to another node, while the kubelet of this node still sends it liveness probes. */
-export interface DepartedMachine {
+/** A virtual machine whose IPs are moving or have moved to another node, while the kubelet of this node still sends it liveness probes. */
+export interface DepartingMachine {
   readonly namespace: string;
   readonly name: string;
 }
 
 /** The agent watches the IPs of these machines by name, in a cluster of any size. */
-export function departedMachines(world: World<AgentInputs>): readonly DepartedMachine[] {
+export function departingMachines(world: World<AgentInputs>): readonly DepartingMachine[] {
   if (!hasFeature(world, 'mainInterface')) return [];
   return world.all('Pod').flatMap((key) => {
     const pod = world.get('Pod', key);
     if (!pod?.virtualMachine?.hasLivenessProbe || !isLive(pod) || !isRunning(pod)) return [];
-    if ((ipOfPod(world, pod.meta) ?? ipMigratingTo(world, pod.meta)) !== undefined) return [];
+    const ip = world.get('IP', ipOfPod(world, pod.meta) ?? '');
+    if (ip ? ip.movingTo === undefined : ipMigratingTo(world, pod.meta) !== undefined) return [];
     const { name } = pod.virtualMachine;
     // The name goes into a field selector, and the API server accepts any text in an owner reference.
     return /^[a-z0-9.-]{1,253}$/.test(name) ? [{ namespace: pod.meta.namespace, name }] : [];

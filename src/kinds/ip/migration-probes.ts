@@ -12,7 +12,7 @@ import { podKeyOf, portOf } from '../../topology/addressing/ip.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { remoteProberOf } from '../../topology/addressing/migration-probes.ts';
 import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/addressing/service-links.ts';
-import { isLive, podsOf } from '../../topology/addressing/virtual-machines.ts';
+import { guestPodAmong, podsOf } from '../../topology/addressing/virtual-machines.ts';
 
 /** The ACL that admits that node at the probed ports; no row at other times. */
 export function migrationProbeRows(
@@ -49,5 +49,5 @@ export function sourcePodOf(world: World<Inputs>, ip: IPFacts): string | undefin
   const machine = world.get('Pod', podKeyOf(ip))?.virtualMachine;
   if (!machine?.arrived || machine.completed || !machine.hasLivenessProbe) return undefined;
   const others = podsOf(world, `${ip.meta.namespace}/${machine.name}`).filter(({ meta }) => meta.name !== ip.pod);
-  return others.find((pod) => isLive(pod) && pod.virtualMachine?.uid === machine.uid)?.meta.name;
+  return guestPodAmong(others.filter(({ virtualMachine }) => virtualMachine?.uid === machine.uid))?.meta.name;
 }

@@ -34,6 +34,11 @@ export const ipMigratingFrom = (world: World<Inputs>, { meta, virtualMachine }: 
     .list(ipsOfMachine, `${meta.namespace}/${virtualMachine?.name}`)
     .find((key) => world.get('IP', key)?.sourcePod === meta.name);
 
-/** Whether an IP is in use on a node: it is bound there, or its virtual machine migrates there. */
-export const isOnNode = ({ bound, movingToNode }: Inputs['IP'], node: string): boolean =>
-  bound?.node === node || movingToNode === node;
+/** The nodes that use an IP: the one to which it is bound, and the other node of its virtual machine's migration. */
+export function nodesOfIP(
+  world: World<Inputs>,
+  { meta, bound, movingToNode, sourcePod }: Inputs['IP'],
+): readonly string[] {
+  const source = sourcePod === undefined ? undefined : world.get('Pod', `${meta.namespace}/${sourcePod}`);
+  return [bound?.node, movingToNode, source?.node].filter((node) => node !== undefined);
+}

@@ -4,7 +4,7 @@
  */
 
 import { isPhysical } from '../../model/addressing/physical.ts';
-import { isOnNode } from '../../model/addressing/pod-ip.ts';
+import { nodesOfIP } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses, ipsOfSubnet, subnetsOfVpc } from '../../model/indexes.ts';
 import { compare } from '../../model/precedence.ts';
@@ -22,7 +22,7 @@ export const physicalPodsFor: Derivation<Inputs, readonly string[], [node: strin
     const own = subnets
       .flatMap((name) => world.list(ipsOfSubnet, name))
       .flatMap((key) => world.get('IP', key) ?? [])
-      .filter((ip) => isOnNode(ip, node))
+      .filter((ip) => nodesOfIP(world, ip).includes(node))
       .flatMap(claimedAddresses);
     const ranges = subnets.flatMap((name) =>
       world.get('Subnet', name)!.spec.cidrs.flatMap((cidr) => parseCidr(cidr) ?? []),

@@ -10,7 +10,7 @@
  */
 
 import { linkDevicePrefixes } from '../../kernel/marks.ts';
-import { ipMigratingTo, ipOfPod, isOnNode } from '../../model/addressing/pod-ip.ts';
+import { ipMigratingTo, ipOfPod, nodesOfIP } from '../../model/addressing/pod-ip.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { gatewayLinkPortName, linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
@@ -145,8 +145,7 @@ const vpcsOfPods: Derivation<AgentInputs, readonly string[]> = {
   compute(world, node) {
     const subnets = world.all('IP').flatMap((key) => {
       const ip = world.get('IP', key);
-      const source = ip?.sourcePod === undefined ? undefined : world.get('Pod', `${ip.meta.namespace}/${ip.sourcePod}`);
-      return ip && (isOnNode(ip, node) || source?.node === node) ? [ip.spec.subnet] : [];
+      return ip && nodesOfIP(world, ip).includes(node) ? [ip.spec.subnet] : [];
     });
     return [...new Set([...new Set(subnets)].flatMap((name) => world.get('Subnet', name)?.spec.vpc ?? []))].sort(
       compare,

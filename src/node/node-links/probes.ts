@@ -6,11 +6,13 @@ import { createHash } from 'node:crypto';
 import { ipMigratingFrom, ipMigratingTo, ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { claimedAddresses } from '../../model/indexes.ts';
+import { isRunning } from '../../model/kubernetes/kubernetes.ts';
 import { hostPort } from '../../net/text.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { apiServerAddresses } from '../../topology/addressing/host-networks.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { type AgentInputs, local } from '../facts.ts';
+import type { Assignment } from '../pods/pod-assignment.ts';
 
 /** One port of a probed pod. */
 export interface ProbedPort {
@@ -70,8 +72,8 @@ export const nodeProbes: Derivation<AgentInputs, NodeProbes, [node: string]> = {
     // What the node reaches without a link is never led elsewhere: the API server, nodes, and pods of Vpcs with a nodeAttachment.
     const peers = world.derive(kubeletPeers, '');
     const pods = world.all('Pod').flatMap((key) => world.derive(probedPod, node, key) ?? []);
-    // A migrating machine comes last, so that it takes no probes from a pod that runs here.
-    const rank = ({ isLinked, isRemote }: ProbedPod): number => (isRemote ? 2 : Number(isLinked));
+    // The target of a migration comes last until it has started, so that it takes no probes from another pod.
+    const rank = ({ isLinked, isWaiting }: ProbedPod): number => (isWaiting ? 2 : Number(isLinked));
     const inOrder = pods.sort((a, b) => rank(a) - rank(b));
     for (const { key, vpc, isLinked, isRemote, addresses, ports } of inOrder) {
       for (const address of addresses.filter((each) => !peers.has(each))) {
@@ -95,16 +97,19 @@ export const nodeProbes: Derivation<AgentInputs, NodeProbes, [node: string]> = {
 };
 
 /** Why a virtual machine can't migrate to a pod of this node. The allocator refuses all other pods with such a conflict. */
-export function migrationRefusal(
+export function migrationObstacle(
   world: World<AgentInputs>,
   node: string,
   pod: { readonly namespace: string; readonly name: string },
-): string | undefined {
+): Exclude<Assignment, { state: 'assigned' }> | undefined {
   if (ipMigratingTo(world, pod) === undefined) return undefined;
   if ((world.get('NodeNetwork', node)?.privateProbes ?? 'Supported') !== 'Supported') return undefined;
-  const conflict = world.derive(nodeProbes, node).conflicts.get(`${pod.namespace}/${pod.name}`);
+  const key = `${pod.namespace}/${pod.name}`;
+  if (!world.get('Pod', key)) return { state: 'waiting', found: true, text: `the agent has not seen pod ${key} yet` };
+  const conflict = world.derive(nodeProbes, node).conflicts.get(key);
   if (!conflict) return undefined;
-  return `The virtual machine can't migrate to node ${node}, because the kubelet there already probes a pod of another Vpc at the same address and port, ${hostPort(conflict.address, conflict.port)}. Migrate the machine to another node, or probe another port.`;
+  const text = `The virtual machine can't migrate to node ${node}, because the kubelet there already probes a pod of another Vpc at the same address and port, ${hostPort(conflict.address, conflict.port)}. Cancel the migration. Then migrate the machine to another node, or probe another port.`;
+  return { state: 'refused', text };
 }
 
 /** A pod that the kubelet of a node calls. */
@@ -115,6 +120,8 @@ interface ProbedPod {
   /** Whether the node reaches it through the node link of its Vpc only. */
   readonly isLinked: boolean;
   readonly isRemote: boolean;
+  /** Whether it is the target of a migration, and has no network yet. */
+  readonly isWaiting: boolean;
   readonly addresses: readonly string[];
   readonly ports: readonly number[];
 }
@@ -135,6 +142,7 @@ const probedPod: Derivation<Inputs, ProbedPod | undefined, [node: string, pod: s
       vpc,
       isLinked,
       isRemote: migrating !== undefined,
+      isWaiting: migrating !== undefined && !isRunning(pod),
       addresses: claimedAddresses(ip),
       ports: pod.probePorts,
     };

@@ -12,9 +12,9 @@ describe('the addresses of a node', () => {
     const { world } = storeOf([node('n3', '10.1.0.9')]);
     const addresses = new NodeAddresses();
     const has = (name: string) => addresses.has(world, name, address);
-    addresses.put('red/a', 'n1', ['10.1.0.2', 'fd01::2']);
-    addresses.put('blue/a', 'n1', ['10.1.0.2']);
-    addresses.put('blue/a', 'n1', ['10.1.0.2']);
+    addresses.put('red/a', ['n1'], ['10.1.0.2', 'fd01::2']);
+    addresses.put('blue/a', ['n1'], ['10.1.0.2']);
+    addresses.put('blue/a', ['n1'], ['10.1.0.2']);
     assert.deepEqual([has('n1'), has('n2')], [true, false]);
     assert.ok(addresses.remove('red/a'));
     assert.ok(has('n1'));
@@ -22,6 +22,15 @@ describe('the addresses of a node', () => {
     assert.ok(!addresses.remove('blue/a'));
     assert.ok(!has('n1'));
     assert.ok(addresses.has(world, 'n1', parseAddress('10.1.0.9')!), 'the address of a node');
+  });
+
+  it('count on both nodes while a virtual machine migrates', () => {
+    const { world } = storeOf([]);
+    const addresses = new NodeAddresses();
+    const has = (name: string) => addresses.has(world, name, address);
+    const hasLeft = (...nodes: readonly string[]) => addresses.put('red/a', nodes, ['10.1.0.2']);
+    assert.deepEqual([hasLeft('n1'), hasLeft('n1', 'n2'), has('n1'), has('n2')], [false, false, true, true]);
+    assert.deepEqual([hasLeft('n2'), has('n1'), has('n2')], [true, false, true]);
   });
 
   it('are refused to a pod that its kubelet could not probe', () => {
@@ -35,7 +44,7 @@ describe('the addresses of a node', () => {
       const ip = madeIp('red', 'db', 'red', ['10.1.0.2']);
       const { world } = storeOf([probed('red', 5432), ip, young, node('n1', '192.0.2.11'), ...more]);
       const addresses = new NodeAddresses();
-      addresses.put(`red/${ip.metadata.name}`, 'n1', ['10.1.0.2']);
+      addresses.put(`red/${ip.metadata.name}`, ['n1'], ['10.1.0.2']);
       return addresses.conflict(world, 'blue/db', world.get('Pod', 'blue/db')!, [address]);
     };
     const found = refusal(probed('blue', 5432));

@@ -4,6 +4,7 @@ import { ipStep } from '../../../src/allocation/lifecycle.ts';
 import { podNeed } from '../../../src/allocation/need.ts';
 import { newIP } from '../../../src/allocation/new-ip.ts';
 import { labels } from '../../../src/api/index.ts';
+import { sourcePodOf } from '../../../src/kinds/ip/migration-probes.ts';
 import { report } from '../../../src/kinds/ip/report.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { trimmed } from '../../../src/model/kubernetes/trim.ts';
@@ -107,6 +108,20 @@ describe('the IP of a virtual machine', () => {
     const guestPod = (old: AnyObject) =>
       guestPodAmong(podsOf(storeOf([old, launcher('p2', 'n2', 'i1', incoming)]).world, 't/m'))?.meta.name;
     assert.deepEqual([guestPod(launcher('p1', 'n1', 'i1')), guestPod(ended(launcher('p1', 'n1', 'i1')))], ['p1', 'p2']);
+  });
+
+  it('names the pod that a post-copy migration still needs, and not the target of a failed migration', () => {
+    const source = (marks: object, container: object) => {
+      const target = { ...launcher('p2', 'n2', 'i1', marks), spec: { nodeName: 'n2', containers: [container] } };
+      const pods = [launcher('p0', 'n3', 'i1', incoming), launcher('p1', 'n1', 'i1'), target];
+      const { world } = storeOf([...pods, ip({ uid: 'uid-of-t-p2', node: 'n2', pod: 'p2' })]);
+      return sourcePodOf(world, world.get('IP', 't/m')!);
+    };
+    const probe = { tcpSocket: { port: 22 } };
+    const completed = { labels: { ...incoming.labels, 'kubevirt.io/nodeName': 'n2' } };
+    assert.equal(source(arrived, { livenessProbe: probe }), 'p1');
+    assert.equal(source(arrived, { readinessProbe: probe }), undefined);
+    assert.equal(source(completed, { livenessProbe: probe }), undefined);
   });
 
   it('waits for the former pod of a machine that starts again', () => {

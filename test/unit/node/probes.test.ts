@@ -1,7 +1,7 @@
 // Which probes a node leads to the links of private Vpcs.
 import assert from 'node:assert/strict';
 import { type AgentInputs, local } from '../../../src/node/facts.ts';
-import { migrationRefusal, nodeProbes, standInsOf } from '../../../src/node/node-links/probes.ts';
+import { migrationObstacle, nodeProbes, standInsOf } from '../../../src/node/node-links/probes.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { storeOf } from '../../support/laws/controller-line.ts';
 import {
@@ -77,9 +77,9 @@ describe('the probes of a node', () => {
       return [vpc('blue'), subnet('blue', 'blue', ['10.1.0.0/24']), owned, ip, ...world('red', ready(22))];
     };
     const refusal = (port: number) =>
-      migrationRefusal(storeWith(arriving(port)).world, 'n1', { namespace: 'blue', name: 'p' });
+      migrationObstacle(storeWith(arriving(port)).world, 'n1', { namespace: 'blue', name: 'p' })?.text;
     assert.deepEqual(probesOf(...arriving(22)).steered, ['red 10.1.0.2:22']);
-    assert.match(refusal(22) ?? '', /can't migrate to node n1, .* 10.1.0.2:22\. Migrate the machine to another node/);
+    assert.match(refusal(22) ?? '', /can't migrate to node n1, .* 10.1.0.2:22\. Cancel the migration/);
     assert.equal(refusal(23), undefined);
   });
 

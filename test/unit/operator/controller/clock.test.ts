@@ -104,11 +104,11 @@ describe('the clock', () => {
     };
     const [minuteAgo, twentySecondsAgo] = ['2025-12-31 23:59:00 +0000 UTC', '2026-01-01 00:59:40 +0100 CET'];
     assert.deepEqual([isOver('a', minuteAgo), isOver('b', twentySecondsAgo), isOver('c', '?')], [true, false, false]);
+    assert.deepEqual([isOver('e', minuteAgo, 'n1'), isOver('e', minuteAgo)], [undefined, false], 'post-copy ends now');
     time.up += 10_000;
     assert.equal(isOver('b', twentySecondsAgo), true);
     time.up += 3_600_000;
     assert.equal(isOver('d', minuteAgo), false);
-    assert.equal(isOver('e', minuteAgo, 'n1'), undefined, 'post-copy still runs');
     clock.stop();
   });
 
