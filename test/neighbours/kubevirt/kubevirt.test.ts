@@ -269,6 +269,8 @@ describe('KubeVirt and Multus', function () {
       });
 
       it('passes its liveness probe on both nodes during a long post-copy migration', async function () {
+        // QEMU refuses post-copy with passt: "vhost-user backend not capable of postcopy".
+        if (name === 'passt') this.skip();
         // QEMU needs this setting, which applies to the whole test machine.
         if ((await readFile('/proc/sys/vm/unprivileged_userfaultfd', 'utf8').catch(String)) !== '1\n') this.skip();
         const livenessProbe = { tcpSocket: { port: guestPorts.echo }, initialDelaySeconds: 30, timeoutSeconds: 10 };
