@@ -1,10 +1,11 @@
-/** What people see of the pods of a virtual machine around a live migration. */
+/** What people see of the pods of a virtual machine: live migrations, and addresses that are not retained. */
 import type { Inputs } from '../../model/facts.ts';
 import { ipsOfMachine } from '../../model/indexes.ts';
+import { isRunning } from '../../model/kubernetes/kubernetes.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { World } from '../../store/store.ts';
 import { incomingPod } from '../../topology/addressing/ip.ts';
-import { guestPodAmong, podsOf } from '../../topology/addressing/virtual-machines.ts';
+import { guestPodAmong, podsOf, retentionNotices } from '../../topology/addressing/virtual-machines.ts';
 import { splitId } from '../causes.ts';
 import type { Fault, FeatureView } from '../feature-view.ts';
 
@@ -12,6 +13,8 @@ import type { Fault, FeatureView } from '../feature-view.ts';
 export interface MachineMigration {
   readonly from: string;
   readonly to: string;
+  /** The new pod, while it has no network. */
+  readonly waitingPod?: { readonly namespace: string; readonly name: string };
 }
 
 const machineKeyOf = ({ meta, virtualMachine }: Inputs['Pod']): string => `${meta.namespace}/${virtualMachine?.name}`;
@@ -19,21 +22,46 @@ const machineKeyOf = ({ meta, virtualMachine }: Inputs['Pod']): string => `${met
 const guestPodOf = (world: World<Inputs>, pod: Inputs['Pod']): Inputs['Pod'] | undefined =>
   guestPodAmong(podsOf(world, machineKeyOf(pod)));
 
-/** The field is absent unless the pod's machine is migrating. */
-export const machinesView: FeatureView<object, { readonly migration?: MachineMigration }> = {
+/** What `why` adds for the pod of a virtual machine. */
+export interface MachineFacts {
+  readonly migration?: MachineMigration;
+  /** Why the machine can lose its addresses. */
+  readonly retention?: readonly string[];
+}
+
+function migrationOf(world: World<Inputs>, pod: Inputs['Pod']): MachineMigration | undefined {
+  const from = guestPodOf(world, pod)?.node;
+  const [target] = world
+    .list(ipsOfMachine, machineKeyOf(pod))
+    .flatMap((ip) => incomingPod(world, world.get('IP', ip)!) ?? []);
+  if (!from || !target || from === target.node) return undefined;
+  const { namespace, name } = target.meta;
+  return { from, to: target.node, ...(!isRunning(target) && { waitingPod: { namespace, name } }) };
+}
+
+function migrationLines({ from, to, waitingPod }: MachineMigration): readonly string[] {
+  const moving = `  migrating  to node ${to}; the guest still runs on node ${from}`;
+  if (!waitingPod) return [moving];
+  return [
+    moving,
+    `  waiting    The new pod has no network yet. If that lasts, its events say why: kubectl -n ${waitingPod.namespace} describe pod ${waitingPod.name}`,
+  ];
+}
+
+export const machinesView: FeatureView<object, MachineFacts> = {
   why: {
     read({ world }, id) {
       const [kind, key] = splitId(id);
       const pod = kind === 'Pod' ? world.get('Pod', key) : undefined;
       if (!pod?.virtualMachine) return {};
-      const from = guestPodOf(world, pod)?.node;
-      const [to] = world
-        .list(ipsOfMachine, machineKeyOf(pod))
-        .flatMap((ip) => incomingPod(world, world.get('IP', ip)!)?.node ?? []);
-      return from && to && from !== to ? { migration: { from, to } } : {};
+      const migration = migrationOf(world, pod);
+      const retention = retentionNotices(world, machineKeyOf(pod)).map(({ message }) => message);
+      return { ...(migration && { migration }), ...(retention.length > 0 && { retention }) };
     },
-    lines: ({ migration }) =>
-      migration ? [`  migrating  to node ${migration.to}; the guest still runs on node ${migration.from}`] : [],
+    lines: ({ migration, retention = [] }) => [
+      ...(migration ? migrationLines(migration) : []),
+      ...retention.map((message) => `  warning    ${message}`),
+    ],
   },
 };
 

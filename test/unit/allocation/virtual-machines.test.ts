@@ -4,6 +4,7 @@ import { ipStep } from '../../../src/allocation/lifecycle.ts';
 import { podNeed } from '../../../src/allocation/need.ts';
 import { newIP } from '../../../src/allocation/new-ip.ts';
 import { labels } from '../../../src/api/index.ts';
+import { machinesView } from '../../../src/explain/features/machines.ts';
 import { sourcePodOf } from '../../../src/kinds/ip/migration-probes.ts';
 import { report } from '../../../src/kinds/ip/report.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
@@ -299,6 +300,19 @@ describe('the IP of a virtual machine', () => {
     const closed = subnet('web', 'a', ['10.1.0.0/24'], { namespaceSelector: {}, allowedNamespaces: { from: 'None' } });
     const ofPod = [launcher('p1', 'n1', 'i1'), madeIp('t', 'p1', 'web', ['10.1.0.9'])];
     assert.match(notices(closed, ...ofPod)[0]!.message, /every restart and live migration, .* spec.allowedNamespaces/);
+  });
+
+  it('makes why name that warning, and the new pod for which a migration waits', () => {
+    const { read, lines } = machinesView.why!;
+    const printed = (...objects: readonly AnyObject[]) => {
+      const { world } = storeOf([...small, launcher('p1', 'n1', 'i1'), ...objects]);
+      return lines!(read({ world } as never, 'Pod/t/p1') as never, {} as never).join('\n');
+    };
+    const target = launcher('p2', 'n2', 'i1', incoming);
+    const started = { ...target, status: { phase: 'Running', podIPs: [{ ip: '10.1.0.9' }] } };
+    assert.match(printed(ip(onFirst, kept)), /warning .* retain: VirtualMachines/);
+    assert.match(printed(ip(onFirst), target), /no network yet.* kubectl -n t describe pod p2$/);
+    assert.equal(printed(ip(onFirst), started), '  migrating  to node n2; the guest still runs on node n1');
   });
 
   it("tells the guest its pod's DNS settings, unless the Subnet names others", () => {
