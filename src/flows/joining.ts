@@ -18,9 +18,12 @@ interface Waiting {
 /** The halves that wait. */
 export class Joining {
   readonly #waiting = new Map<string, Waiting>();
+  /** The node that first reported each recent connection to a virtual machine, the oldest first. */
+  readonly #reporters = new Map<string, { readonly node: string; readonly since: number }>();
 
   /** The flows that are complete with this half. */
   add(half: Half, now: number): readonly Flow[] {
+    if (this.#isCopy(half, now)) return [];
     const other = this.#waiting.get(half.key);
     this.#waiting.delete(half.key);
     if (other && other.half.side !== half.side) {
@@ -43,8 +46,21 @@ export class Joining {
     return flows;
   }
 
+  /** Whether the other node of a migrating machine has already reported this half. */
+  #isCopy({ key, flow, machineNode }: Half, now: number): boolean {
+    if (machineNode === undefined) return false;
+    const id = `${key} ${flow.verdict}`;
+    const first = this.#reporters.get(id);
+    if (!first && this.#reporters.size < MOST) this.#reporters.set(id, { node: machineNode, since: now });
+    return first !== undefined && first.node !== machineNode;
+  }
+
   /** The flows whose other half did not come in time. @param intervalMs the time between two reports of a node */
   overdue(now: number, intervalMs: number): readonly Flow[] {
+    for (const [id, { since }] of this.#reporters) {
+      if (now - since - intervalMs < patienceMs.Allowed) break;
+      this.#reporters.delete(id);
+    }
     const flows: Flow[] = [];
     for (const [key, waiting] of this.#waiting) {
       const late = now - waiting.since - intervalMs;

@@ -24,6 +24,8 @@ export interface Half {
   readonly flow: Flow;
   /** Whether the other end is a pod whose node sees the connection too. */
   readonly hasOther: boolean;
+  /** The reporting node, if a virtual machine receives the connection. While the machine migrates, both of its nodes get each packet. */
+  readonly machineNode?: string;
 }
 
 /** An end, and the key of its IP if it is a pod. */
@@ -112,7 +114,9 @@ export class Naming {
         hasOther: false,
       };
     const endsHere = mark.direction === 'egress' && mark.outcome !== 'Allowed';
-    return { key, side: mark.direction, flow, hasOther: other.ip !== undefined && !endsHere };
+    const half = { key, side: mark.direction, flow, hasOther: other.ip !== undefined && !endsHere };
+    const receiver = mark.direction === 'ingress' ? this.#world.get('IP', to.ip ?? '') : undefined;
+    return receiver?.spec.target?.kind === 'VirtualMachine' ? { ...half, machineNode: node } : half;
   }
 
   #deciders({ outcome, direction, owner }: Mark, subject: Found, to: FlowEnd): readonly FlowDecider[] {

@@ -366,8 +366,15 @@ function throughNode(world: World<Inputs>, vpc: string, from: End, to: End): Ent
   const attachment = world.get('NodeNetwork', node ?? '')?.attachments.find((each) => each.vpc === vpc);
   const facts = world.get('Vpc', vpc);
   const [gateway] = (facts && joinNetworkOf(world, facts)?.gateways) ?? [];
-  if (node === undefined || !attachment?.mac || !gateway)
-    return notFound(`Vpc ${vpc} has no ports on the nodes, so nothing enters it from ${from.address}.`);
+  if (node === undefined || !attachment?.mac || !gateway) {
+    const advice =
+      from.kind === 'Outside'
+        ? ' If the destination has a floating IP or a LoadBalancer address, trace to that address instead.'
+        : '';
+    return notFound(
+      `Vpc ${vpc} has no ports on the nodes, so ${from.address} can't reach ${to.address} through a node.${advice}`,
+    );
+  }
   const own = from.kind === 'Node' ? sameFamily(joinAddresses(world, vpc, node), to.address) : from.address;
   if (own === undefined || !sameFamily([own], to.address))
     return notFound(`${from.address} and ${to.address} are of different families.`);

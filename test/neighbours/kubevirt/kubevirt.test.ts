@@ -319,7 +319,10 @@ describe('KubeVirt and Multus', function () {
         const flows = await start('flows', /watching new connections/);
         const capture = await start('capture', /recording/, '--timeout', '10m', '-w', file);
         try {
-          await wait(await startMigration(cluster, name), 'jsonpath={.status.phase}=Succeeded');
+          const migration = await startMigration(cluster, name);
+          await wait(migration, 'jsonpath={.status.phase}=Running');
+          await send(outside.netns, machine.floating, guestPorts.shell, 'true');
+          await wait(migration, 'jsonpath={.status.phase}=Succeeded');
           await untilLeft(machine, main.pod);
           const { pod } = (await interfacesOf(machine)).main;
           await send(client.netns, main.ipv4, guestPorts.echo, 'after the move');
@@ -327,6 +330,8 @@ describe('KubeVirt and Multus', function () {
           await eventually('flows names the new pod', 30, async () =>
             new RegExp(`client.*${pod}`).test(await readFile(flows.logFile, 'utf8')),
           );
+          const printed = await readFile(flows.logFile, 'utf8');
+          assert.equal(printed.match(/198\.18\.0\.1 → /g)?.length, 1, `one line for both nodes:\n${printed}`);
         } finally {
           for (const command of [flows, capture]) command.signal('SIGINT');
           await Promise.all([flows.exited, capture.exited]);

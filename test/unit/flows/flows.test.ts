@@ -174,6 +174,24 @@ describe('the two halves of a connection', () => {
     }
   });
 
+  it('become one flow although both nodes of a migrating machine report the receiving half', () => {
+    const [sent, onOld, onNew] = [
+      half('egress'),
+      { ...dropped(), machineNode: 'n1' },
+      { ...dropped(), machineNode: 'n2' },
+    ];
+    const joining = new Joining();
+    for (const order of [
+      [sent, onOld, onNew],
+      [onNew, onOld, sent],
+      [onOld, sent, onNew],
+      [sent, onNew],
+    ])
+      assert.deepEqual(lines([...order.flatMap((each) => joining.add(each, 0)), ...joining.overdue(60_000, 250)]), [
+        drop,
+      ]);
+  });
+
   it('show a drop soon without the other half, and only once', () => {
     const joining = new Joining();
     assert.deepEqual([joining.add(dropped(), 0), joining.overdue(500, 250)], [[], []]);
