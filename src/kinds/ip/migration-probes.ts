@@ -14,7 +14,7 @@ import { remoteProberOf } from '../../topology/addressing/migration-probes.ts';
 import { firstProbeSourcePort, serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 import { guestPodAmong, podsOf } from '../../topology/addressing/virtual-machines.ts';
 
-/** The ACL that admits that node at the probed ports; no row at other times. */
+/** The ACL that admits the probes of a migrating machine's other node; no row at other times. */
 export function migrationProbeRows(
   context: Northbound,
   world: World<Inputs>,

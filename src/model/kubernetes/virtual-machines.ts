@@ -182,7 +182,7 @@ function runs({ spec = {}, status = {} }: VirtualMachineObject): boolean {
   const isStopped = status.printableStatus === 'Stopped';
   // Releases without `status.runStrategy` start a failed machine again without a request.
   if (runStrategy === 'RerunOnFailure') return !isStopped || status.runStrategy !== runStrategy;
-  // This also holds for `Once` and `WaitAsReceiver`.
+  // With `Manual`, `Once` and `WaitAsReceiver`, a machine runs until its instance has ended.
   return runStrategy !== undefined && runStrategy !== 'Halted' && status.created === true && !isStopped;
 }
 
