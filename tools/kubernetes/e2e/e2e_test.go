@@ -12,7 +12,6 @@ import (
 	_ "github.com/onsi/ginkgo/v2"
 	"k8s.io/component-base/version"
 	upstream "k8s.io/kubernetes/test/e2e"
-	_ "k8s.io/kubernetes/test/e2e/cloud/gcp/network"
 	_ "k8s.io/kubernetes/test/e2e/common/network"
 	"k8s.io/kubernetes/test/e2e/framework"
 	"k8s.io/kubernetes/test/e2e/framework/config"
