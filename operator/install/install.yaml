@@ -13724,7 +13724,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.4.0
+          image: subnetes:0.4.1
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -13831,7 +13831,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.4.0
+          image: subnetes:0.4.1
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -13972,7 +13972,7 @@ spec:
           type: spc_t
       containers:
         - name: bgp
-          image: subnetes-bgp:0.4.0
+          image: subnetes-bgp:0.4.1
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - /usr/lib/subnetes/speaker.sh

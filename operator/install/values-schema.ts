@@ -40,7 +40,7 @@ export const valuesShape: Shape = object<ValuesFile>({
       tag: { type: ['string', 'integer'] },
       pullPolicy: oneOf('Always', 'IfNotPresent', 'Never'),
     },
-    { example: '{repository: registry.example/subnetes, tag: "0.4.0"}' },
+    { example: '{repository: registry.example/subnetes, tag: "0.4.1"}' },
   ),
   imagePullSecrets: listOf(
     object<Part<'imagePullSecrets'>[number]>({ name: text }, { required: ['name'], example: '{name: registry}' }),
@@ -58,7 +58,7 @@ export const valuesShape: Shape = object<ValuesFile>({
       ),
     ),
     databaseSelector: { ...text, example: 'labels as one text, such as pool=system' },
-    image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.4.0' },
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-ovn:0.4.1' },
     version: { ...oneOf(...ovnVersions), type: ['string', 'number'] },
     tolerations: listOf(kubernetesShapes.Toleration),
     resources: object<Part<'ovn'>['resources']>({
@@ -92,11 +92,11 @@ export const valuesShape: Shape = object<ValuesFile>({
     disableTunnelProbes: flag,
   }),
   bgp: object<Part<'bgp'>>({
-    image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.4.0' },
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-bgp:0.4.1' },
     resources: kubernetesShapes.ResourceRequirements,
   }),
   dpdk: object<Part<'dpdk'>>({
-    image: { ...text, example: 'the whole name, as registry.example/subnetes-dpdk:0.4.0' },
+    image: { ...text, example: 'the whole name, as registry.example/subnetes-dpdk:0.4.1' },
     hugePageSize: oneOf('2Mi', '1Gi', 'None'),
     memoryGiB: { type: 'integer', minimum: 1 },
     resources: kubernetesShapes.ResourceRequirements,
