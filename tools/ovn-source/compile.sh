@@ -51,7 +51,7 @@ install -D -m 644 -t "$result/usr/share/openvswitch" vswitchd/vswitch.ovsschema 
 
 cd "$work/ovn"
 result=$results/ovn
-apply northd-group-hash.patch northd-reused-index.patch openvswitch-4.patch
+apply northd-group-hash.patch northd-reused-index.patch northd-deleted-load-balancer.patch openvswitch-4.patch
 apply controller-port-security.patch controller-foreign-flows.patch routed-shortcut.patch controller-deleted-port.patch
 apply controller-unchanged-tunnels.patch controller-multicast-chassis.patch
 configure --with-dbdir=/var/lib/ovn --with-ovs-source="$work/openvswitch"
