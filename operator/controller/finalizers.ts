@@ -1,5 +1,6 @@
 /** Adds finalizers to objects that are in use, and deletes the IPs of pods that are gone. Works with and without kube-controller-manager. */
 
+import packageFile from '../../package.json' with { type: 'json' };
 import { excludeFromBackupLabel } from '../../src/allocation/backup-exclusion.ts';
 import {
   gatewayStep,
@@ -137,6 +138,8 @@ export class Finalizers {
     // Only a new installation comes here. The verdict is recorded first, so that no pod ever has the other one.
     if (!config.initialEnforcement || !config.initialMisplacedPods) {
       const status = {
+        // An earlier release may have begun this installation, and stopped before it had created the defaults.
+        ...(!config.initialEnforcement && { firstRelease: packageFile.version }),
         policyEnforcement: 'Strict',
         policyRanges: 'Exact',
         misplacedPods: hasFeature(world, 'eviction') ? 'Evict' : 'Report',

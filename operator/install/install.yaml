@@ -11566,6 +11566,15 @@ spec:
                   enum:
                     - Evict
                     - Report
+                compatibility:
+                  type: object
+                  description: Chooses between the old and the new behaviour where a release has changed a default. Each key is the name of a switch, as the manual's page Compatibility lists them. If you omit a switch, it is New in an installation that began with the release that introduced the switch or with a later one (status.firstRelease), and Old otherwise.
+                  maxProperties: 64
+                  additionalProperties:
+                    type: string
+                    enum:
+                      - Old
+                      - New
                 narrowWatches:
                   type: string
                   description: Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
@@ -12206,6 +12215,10 @@ spec:
                   type: string
                   description: Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time cause no eviction unless you edit them later. They also stay Ready even if pods started before them and got the wrong network.
                   format: date-time
+                firstRelease:
+                  type: string
+                  description: The release of Subnetes with which this installation began. It decides the switches that spec.compatibility omits. The field is absent if the installation began before 0.4.1.
+                  maxLength: 63
                 defaultsCreated:
                   type: boolean
                   description: Whether the controller has created the Vpc and the Subnet named default. If you delete them later, the controller does not create them again.

@@ -66,6 +66,12 @@ export interface NetworkConfigSpecProps {
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
+   * Chooses between the old and the new behaviour where a release has changed a default. Each key is the name of a switch, as the manual's page Compatibility lists them. If you omit a switch, it is New in an installation that began with the release that introduced the switch or with a later one (status.firstRelease), and Old otherwise.
+   */
+  readonly compatibility?: {
+    readonly [k: string]: 'Old' | 'New';
+  };
+  /**
    * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';

@@ -2,6 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { cdk8sPage } from './cdk8s.ts';
 import { commandsPage } from './commands.ts';
+import { compatibilityPage } from './compatibility.ts';
 import { helmValuesPage } from './helm-values.ts';
 import { metricsPage } from './metrics.ts';
 import { portsPage } from './ports.ts';
@@ -9,6 +10,7 @@ import { portsPage } from './ports.ts';
 const pages: Readonly<Record<string, readonly string[]>> = {
   cdk8s: cdk8sPage(),
   commands: await commandsPage(),
+  compatibility: compatibilityPage(),
   'helm-values': await helmValuesPage(),
   metrics: metricsPage(),
   ports: portsPage(),

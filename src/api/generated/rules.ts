@@ -1690,6 +1690,7 @@ const tree161: RuleTree = {
     joinCidrs: tree2,
     nodeLocalCidrs: tree11,
     serviceCidrs: tree154,
+    compatibility: tree49,
     clusterServices: tree18,
     dns: tree155,
     mirroring: tree157,

@@ -3860,6 +3860,12 @@ export interface NetworkConfigSpec {
    */
   readonly misplacedPods?: 'Evict' | 'Report';
   /**
+   * Chooses between the old and the new behaviour where a release has changed a default. Each key is the name of a switch, as the manual's page Compatibility lists them. If you omit a switch, it is New in an installation that began with the release that introduced the switch or with a later one (status.firstRelease), and Old otherwise.
+   */
+  readonly compatibility?: {
+    readonly [k: string]: 'Old' | 'New';
+  };
+  /**
    * Whether each node's agent watches only the IP objects and EndpointSlices that its node needs, which reduces the load on the API server. The controller then adds a label to Services. Kubernetes copies the label to their EndpointSlices, so the agents can filter by it. If omitted, the feature switches on when the cluster reaches 100 nodes, and off again when it has fewer than 50.
    */
   readonly narrowWatches?: 'Enabled' | 'Disabled';
@@ -4091,6 +4097,10 @@ export interface NetworkConfigStatus {
    * Subnetes can evict a pod that got the wrong network because it started before its Subnet or a similar object existed. This field records when an upgrade added that feature to the cluster. Objects that were created before this time cause no eviction unless you edit them later. They also stay Ready even if pods started before them and got the wrong network.
    */
   readonly misplacedPodsSince?: string;
+  /**
+   * The release of Subnetes with which this installation began. It decides the switches that spec.compatibility omits. The field is absent if the installation began before 0.4.1.
+   */
+  readonly firstRelease?: string;
   /**
    * Whether the controller has created the Vpc and the Subnet named default. If you delete them later, the controller does not create them again.
    */

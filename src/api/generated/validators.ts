@@ -36848,6 +36848,11 @@ const schema32 = {
         policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
         policyRanges: { type: 'string', enum: ['Exact', 'Legacy'] },
         misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
+        compatibility: {
+          type: 'object',
+          maxProperties: 64,
+          additionalProperties: { type: 'string', enum: ['Old', 'New'] },
+        },
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         routedShortcut: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
@@ -38465,63 +38470,66 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.narrowWatches !== undefined) {
-          const data34 = data3.narrowWatches;
-          if (typeof data34 !== 'string') {
-            const err88 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err88];
-            } else {
-              vErrors.push(err88);
+        if (data3.compatibility !== undefined) {
+          const data34 = data3.compatibility;
+          if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
+            if (Object.keys(data34).length > 64) {
+              const err88 = {
+                instancePath: instancePath + '/spec/compatibility',
+                schemaPath: '#/properties/spec/properties/compatibility/maxProperties',
+                keyword: 'maxProperties',
+                params: { limit: 64 },
+                message: 'must NOT have more than 64 properties',
+              };
+              if (vErrors === null) {
+                vErrors = [err88];
+              } else {
+                vErrors.push(err88);
+              }
+              errors++;
             }
-            errors++;
-          }
-          if (!(data34 === 'Enabled' || data34 === 'Disabled')) {
-            const err89 = {
-              instancePath: instancePath + '/spec/narrowWatches',
-              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err89];
-            } else {
-              vErrors.push(err89);
+            for (const key4 in data34) {
+              const data35 = data34[key4];
+              if (typeof data35 !== 'string') {
+                const err89 = {
+                  instancePath: instancePath + '/spec/compatibility/' + key4.replace(/~/g, '~0').replace(/\//g, '~1'),
+                  schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err89];
+                } else {
+                  vErrors.push(err89);
+                }
+                errors++;
+              }
+              if (!(data35 === 'Old' || data35 === 'New')) {
+                const err90 = {
+                  instancePath: instancePath + '/spec/compatibility/' + key4.replace(/~/g, '~0').replace(/\//g, '~1'),
+                  schemaPath: '#/properties/spec/properties/compatibility/additionalProperties/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.compatibility.additionalProperties.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err90];
+                } else {
+                  vErrors.push(err90);
+                }
+                errors++;
+              }
             }
-            errors++;
-          }
-        }
-        if (data3.routedShortcut !== undefined) {
-          const data35 = data3.routedShortcut;
-          if (typeof data35 !== 'string') {
-            const err90 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err90];
-            } else {
-              vErrors.push(err90);
-            }
-            errors++;
-          }
-          if (!(data35 === 'Enabled' || data35 === 'Disabled')) {
+          } else {
             const err91 = {
-              instancePath: instancePath + '/spec/routedShortcut',
-              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
-              message: 'must be equal to one of the allowed values',
+              instancePath: instancePath + '/spec/compatibility',
+              schemaPath: '#/properties/spec/properties/compatibility/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
             };
             if (vErrors === null) {
               vErrors = [err91];
@@ -38531,15 +38539,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.connectionsPerPod !== undefined) {
-          const data36 = data3.connectionsPerPod;
-          if (!(typeof data36 == 'number' && !(data36 % 1) && !isNaN(data36) && isFinite(data36))) {
+        if (data3.narrowWatches !== undefined) {
+          const data36 = data3.narrowWatches;
+          if (typeof data36 !== 'string') {
             const err92 = {
-              instancePath: instancePath + '/spec/connectionsPerPod',
-              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/type',
               keyword: 'type',
-              params: { type: 'integer' },
-              message: 'must be integer',
+              params: { type: 'string' },
+              message: 'must be string',
             };
             if (vErrors === null) {
               vErrors = [err92];
@@ -38548,9 +38556,75 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
             errors++;
           }
-          if (typeof data36 == 'number' && isFinite(data36)) {
-            if (data36 > 100000000 || isNaN(data36)) {
-              const err93 = {
+          if (!(data36 === 'Enabled' || data36 === 'Disabled')) {
+            const err93 = {
+              instancePath: instancePath + '/spec/narrowWatches',
+              schemaPath: '#/properties/spec/properties/narrowWatches/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.narrowWatches.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err93];
+            } else {
+              vErrors.push(err93);
+            }
+            errors++;
+          }
+        }
+        if (data3.routedShortcut !== undefined) {
+          const data37 = data3.routedShortcut;
+          if (typeof data37 !== 'string') {
+            const err94 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err94];
+            } else {
+              vErrors.push(err94);
+            }
+            errors++;
+          }
+          if (!(data37 === 'Enabled' || data37 === 'Disabled')) {
+            const err95 = {
+              instancePath: instancePath + '/spec/routedShortcut',
+              schemaPath: '#/properties/spec/properties/routedShortcut/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.routedShortcut.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err95];
+            } else {
+              vErrors.push(err95);
+            }
+            errors++;
+          }
+        }
+        if (data3.connectionsPerPod !== undefined) {
+          const data38 = data3.connectionsPerPod;
+          if (!(typeof data38 == 'number' && !(data38 % 1) && !isNaN(data38) && isFinite(data38))) {
+            const err96 = {
+              instancePath: instancePath + '/spec/connectionsPerPod',
+              schemaPath: '#/properties/spec/properties/connectionsPerPod/type',
+              keyword: 'type',
+              params: { type: 'integer' },
+              message: 'must be integer',
+            };
+            if (vErrors === null) {
+              vErrors = [err96];
+            } else {
+              vErrors.push(err96);
+            }
+            errors++;
+          }
+          if (typeof data38 == 'number' && isFinite(data38)) {
+            if (data38 > 100000000 || isNaN(data38)) {
+              const err97 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/maximum',
                 keyword: 'maximum',
@@ -38558,14 +38632,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 100000000',
               };
               if (vErrors === null) {
-                vErrors = [err93];
+                vErrors = [err97];
               } else {
-                vErrors.push(err93);
+                vErrors.push(err97);
               }
               errors++;
             }
-            if (data36 < 0 || isNaN(data36)) {
-              const err94 = {
+            if (data38 < 0 || isNaN(data38)) {
+              const err98 = {
                 instancePath: instancePath + '/spec/connectionsPerPod',
                 schemaPath: '#/properties/spec/properties/connectionsPerPod/minimum',
                 keyword: 'minimum',
@@ -38573,19 +38647,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 0',
               };
               if (vErrors === null) {
-                vErrors = [err94];
+                vErrors = [err98];
               } else {
-                vErrors.push(err94);
+                vErrors.push(err98);
               }
               errors++;
             }
           }
         }
         if (data3.clusterServices !== undefined) {
-          const data37 = data3.clusterServices;
-          if (Array.isArray(data37)) {
-            if (data37.length > 16) {
-              const err95 = {
+          const data39 = data3.clusterServices;
+          if (Array.isArray(data39)) {
+            if (data39.length > 16) {
+              const err99 = {
                 instancePath: instancePath + '/spec/clusterServices',
                 schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
                 keyword: 'maxItems',
@@ -38593,18 +38667,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err95];
+                vErrors = [err99];
               } else {
-                vErrors.push(err95);
+                vErrors.push(err99);
               }
               errors++;
             }
-            const len6 = data37.length;
+            const len6 = data39.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data38 = data37[i6];
-              if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
-                if (data38.namespace === undefined) {
-                  const err96 = {
+              const data40 = data39[i6];
+              if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
+                if (data40.namespace === undefined) {
+                  const err100 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38612,14 +38686,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err96];
+                    vErrors = [err100];
                   } else {
-                    vErrors.push(err96);
+                    vErrors.push(err100);
                   }
                   errors++;
                 }
-                if (data38.name === undefined) {
-                  const err97 = {
+                if (data40.name === undefined) {
+                  const err101 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38627,88 +38701,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err97];
+                    vErrors = [err101];
                   } else {
-                    vErrors.push(err97);
+                    vErrors.push(err101);
                   }
                   errors++;
                 }
-                for (const key4 in data38) {
-                  if (!(key4 === 'namespace' || key4 === 'name')) {
-                    const err98 = {
+                for (const key5 in data40) {
+                  if (!(key5 === 'namespace' || key5 === 'name')) {
+                    const err102 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key4 },
+                      params: { additionalProperty: key5 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err98];
-                    } else {
-                      vErrors.push(err98);
-                    }
-                    errors++;
-                  }
-                }
-                if (data38.namespace !== undefined) {
-                  const data39 = data38.namespace;
-                  if (typeof data39 === 'string') {
-                    if (data39.length > 63) {
-                      const err99 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err99];
-                      } else {
-                        vErrors.push(err99);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err100 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err100];
-                    } else {
-                      vErrors.push(err100);
-                    }
-                    errors++;
-                  }
-                }
-                if (data38.name !== undefined) {
-                  const data40 = data38.name;
-                  if (typeof data40 === 'string') {
-                    if (data40.length > 63) {
-                      const err101 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err101];
-                      } else {
-                        vErrors.push(err101);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err102 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err102];
@@ -38718,79 +38724,81 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data40.namespace !== undefined) {
+                  const data41 = data40.namespace;
+                  if (typeof data41 === 'string') {
+                    if (data41.length > 63) {
+                      const err103 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err103];
+                      } else {
+                        vErrors.push(err103);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err104 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err104];
+                    } else {
+                      vErrors.push(err104);
+                    }
+                    errors++;
+                  }
+                }
+                if (data40.name !== undefined) {
+                  const data42 = data40.name;
+                  if (typeof data42 === 'string') {
+                    if (data42.length > 63) {
+                      const err105 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err105];
+                      } else {
+                        vErrors.push(err105);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err106 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err106];
+                    } else {
+                      vErrors.push(err106);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err103 = {
+                const err107 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err103];
-                } else {
-                  vErrors.push(err103);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err104 = {
-              instancePath: instancePath + '/spec/clusterServices',
-              schemaPath: '#/properties/spec/properties/clusterServices/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err104];
-            } else {
-              vErrors.push(err104);
-            }
-            errors++;
-          }
-        }
-        if (data3.dns !== undefined) {
-          const data41 = data3.dns;
-          if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
-            if (data41.service === undefined) {
-              const err105 = {
-                instancePath: instancePath + '/spec/dns',
-                schemaPath: '#/properties/spec/properties/dns/required',
-                keyword: 'required',
-                params: { missingProperty: 'service' },
-                message: "must have required property '" + 'service' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err105];
-              } else {
-                vErrors.push(err105);
-              }
-              errors++;
-            }
-            if (data41.retentionSeconds === undefined) {
-              const err106 = {
-                instancePath: instancePath + '/spec/dns',
-                schemaPath: '#/properties/spec/properties/dns/required',
-                keyword: 'required',
-                params: { missingProperty: 'retentionSeconds' },
-                message: "must have required property '" + 'retentionSeconds' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err106];
-              } else {
-                vErrors.push(err106);
-              }
-              errors++;
-            }
-            for (const key5 in data41) {
-              if (!(key5 === 'service' || key5 === 'clusterDomain' || key5 === 'retentionSeconds')) {
-                const err107 = {
-                  instancePath: instancePath + '/spec/dns',
-                  schemaPath: '#/properties/spec/properties/dns/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key5 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err107];
@@ -38800,11 +38808,77 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data41.service !== undefined) {
-              const data42 = data41.service;
-              if (data42 && typeof data42 == 'object' && !Array.isArray(data42)) {
-                if (data42.namespace === undefined) {
-                  const err108 = {
+          } else {
+            const err108 = {
+              instancePath: instancePath + '/spec/clusterServices',
+              schemaPath: '#/properties/spec/properties/clusterServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err108];
+            } else {
+              vErrors.push(err108);
+            }
+            errors++;
+          }
+        }
+        if (data3.dns !== undefined) {
+          const data43 = data3.dns;
+          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+            if (data43.service === undefined) {
+              const err109 = {
+                instancePath: instancePath + '/spec/dns',
+                schemaPath: '#/properties/spec/properties/dns/required',
+                keyword: 'required',
+                params: { missingProperty: 'service' },
+                message: "must have required property '" + 'service' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err109];
+              } else {
+                vErrors.push(err109);
+              }
+              errors++;
+            }
+            if (data43.retentionSeconds === undefined) {
+              const err110 = {
+                instancePath: instancePath + '/spec/dns',
+                schemaPath: '#/properties/spec/properties/dns/required',
+                keyword: 'required',
+                params: { missingProperty: 'retentionSeconds' },
+                message: "must have required property '" + 'retentionSeconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err110];
+              } else {
+                vErrors.push(err110);
+              }
+              errors++;
+            }
+            for (const key6 in data43) {
+              if (!(key6 === 'service' || key6 === 'clusterDomain' || key6 === 'retentionSeconds')) {
+                const err111 = {
+                  instancePath: instancePath + '/spec/dns',
+                  schemaPath: '#/properties/spec/properties/dns/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key6 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err111];
+                } else {
+                  vErrors.push(err111);
+                }
+                errors++;
+              }
+            }
+            if (data43.service !== undefined) {
+              const data44 = data43.service;
+              if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+                if (data44.namespace === undefined) {
+                  const err112 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38812,14 +38886,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err108];
+                    vErrors = [err112];
                   } else {
-                    vErrors.push(err108);
+                    vErrors.push(err112);
                   }
                   errors++;
                 }
-                if (data42.name === undefined) {
-                  const err109 = {
+                if (data44.name === undefined) {
+                  const err113 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38827,89 +38901,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err109];
+                    vErrors = [err113];
                   } else {
-                    vErrors.push(err109);
+                    vErrors.push(err113);
                   }
                   errors++;
                 }
-                for (const key6 in data42) {
-                  if (!(key6 === 'namespace' || key6 === 'name')) {
-                    const err110 = {
+                for (const key7 in data44) {
+                  if (!(key7 === 'namespace' || key7 === 'name')) {
+                    const err114 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key6 },
+                      params: { additionalProperty: key7 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err110];
-                    } else {
-                      vErrors.push(err110);
-                    }
-                    errors++;
-                  }
-                }
-                if (data42.namespace !== undefined) {
-                  const data43 = data42.namespace;
-                  if (typeof data43 === 'string') {
-                    if (data43.length > 63) {
-                      const err111 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err111];
-                      } else {
-                        vErrors.push(err111);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err112 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err112];
-                    } else {
-                      vErrors.push(err112);
-                    }
-                    errors++;
-                  }
-                }
-                if (data42.name !== undefined) {
-                  const data44 = data42.name;
-                  if (typeof data44 === 'string') {
-                    if (data44.length > 63) {
-                      const err113 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err113];
-                      } else {
-                        vErrors.push(err113);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err114 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err114];
@@ -38919,8 +38924,77 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data44.namespace !== undefined) {
+                  const data45 = data44.namespace;
+                  if (typeof data45 === 'string') {
+                    if (data45.length > 63) {
+                      const err115 = {
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err115];
+                      } else {
+                        vErrors.push(err115);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err116 = {
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err116];
+                    } else {
+                      vErrors.push(err116);
+                    }
+                    errors++;
+                  }
+                }
+                if (data44.name !== undefined) {
+                  const data46 = data44.name;
+                  if (typeof data46 === 'string') {
+                    if (data46.length > 63) {
+                      const err117 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err117];
+                      } else {
+                        vErrors.push(err117);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err118 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err118];
+                    } else {
+                      vErrors.push(err118);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err115 = {
+                const err119 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
@@ -38928,87 +39002,23 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err115];
+                  vErrors = [err119];
                 } else {
-                  vErrors.push(err115);
+                  vErrors.push(err119);
                 }
                 errors++;
               }
             }
-            if (data41.clusterDomain !== undefined) {
-              const data45 = data41.clusterDomain;
-              if (typeof data45 === 'string') {
-                if (data45.length > 253) {
-                  const err116 = {
+            if (data43.clusterDomain !== undefined) {
+              const data47 = data43.clusterDomain;
+              if (typeof data47 === 'string') {
+                if (data47.length > 253) {
+                  const err120 = {
                     instancePath: instancePath + '/spec/dns/clusterDomain',
                     schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 253 },
                     message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err116];
-                  } else {
-                    vErrors.push(err116);
-                  }
-                  errors++;
-                }
-              } else {
-                const err117 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err117];
-                } else {
-                  vErrors.push(err117);
-                }
-                errors++;
-              }
-            }
-            if (data41.retentionSeconds !== undefined) {
-              const data46 = data41.retentionSeconds;
-              if (!(typeof data46 == 'number' && !(data46 % 1) && !isNaN(data46) && isFinite(data46))) {
-                const err118 = {
-                  instancePath: instancePath + '/spec/dns/retentionSeconds',
-                  schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err118];
-                } else {
-                  vErrors.push(err118);
-                }
-                errors++;
-              }
-              if (typeof data46 == 'number' && isFinite(data46)) {
-                if (data46 > 604800 || isNaN(data46)) {
-                  const err119 = {
-                    instancePath: instancePath + '/spec/dns/retentionSeconds',
-                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 604800 },
-                    message: 'must be <= 604800',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err119];
-                  } else {
-                    vErrors.push(err119);
-                  }
-                  errors++;
-                }
-                if (data46 < 60 || isNaN(data46)) {
-                  const err120 = {
-                    instancePath: instancePath + '/spec/dns/retentionSeconds',
-                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 60 },
-                    message: 'must be >= 60',
                   };
                   if (vErrors === null) {
                     vErrors = [err120];
@@ -39017,10 +39027,74 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+              } else {
+                const err121 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err121];
+                } else {
+                  vErrors.push(err121);
+                }
+                errors++;
+              }
+            }
+            if (data43.retentionSeconds !== undefined) {
+              const data48 = data43.retentionSeconds;
+              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
+                const err122 = {
+                  instancePath: instancePath + '/spec/dns/retentionSeconds',
+                  schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err122];
+                } else {
+                  vErrors.push(err122);
+                }
+                errors++;
+              }
+              if (typeof data48 == 'number' && isFinite(data48)) {
+                if (data48 > 604800 || isNaN(data48)) {
+                  const err123 = {
+                    instancePath: instancePath + '/spec/dns/retentionSeconds',
+                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 604800 },
+                    message: 'must be <= 604800',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err123];
+                  } else {
+                    vErrors.push(err123);
+                  }
+                  errors++;
+                }
+                if (data48 < 60 || isNaN(data48)) {
+                  const err124 = {
+                    instancePath: instancePath + '/spec/dns/retentionSeconds',
+                    schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 60 },
+                    message: 'must be >= 60',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err124];
+                  } else {
+                    vErrors.push(err124);
+                  }
+                  errors++;
+                }
               }
             }
           } else {
-            const err121 = {
+            const err125 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -39028,17 +39102,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err121];
+              vErrors = [err125];
             } else {
-              vErrors.push(err121);
+              vErrors.push(err125);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data47 = data3.flowHistoryMinutes;
-          if (!(typeof data47 == 'number' && !(data47 % 1) && !isNaN(data47) && isFinite(data47))) {
-            const err122 = {
+          const data49 = data3.flowHistoryMinutes;
+          if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
+            const err126 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -39046,85 +39120,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err122];
+              vErrors = [err126];
             } else {
-              vErrors.push(err122);
+              vErrors.push(err126);
             }
             errors++;
           }
-          if (typeof data47 == 'number' && isFinite(data47)) {
-            if (data47 > 60 || isNaN(data47)) {
-              const err123 = {
+          if (typeof data49 == 'number' && isFinite(data49)) {
+            if (data49 > 60 || isNaN(data49)) {
+              const err127 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err123];
-              } else {
-                vErrors.push(err123);
-              }
-              errors++;
-            }
-            if (data47 < 1 || isNaN(data47)) {
-              const err124 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err124];
-              } else {
-                vErrors.push(err124);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data48 = data3.bfd;
-          if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
-            if (data48.minRxMilliseconds === undefined) {
-              const err125 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err125];
-              } else {
-                vErrors.push(err125);
-              }
-              errors++;
-            }
-            if (data48.minTxMilliseconds === undefined) {
-              const err126 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err126];
-              } else {
-                vErrors.push(err126);
-              }
-              errors++;
-            }
-            if (data48.multiplier === undefined) {
-              const err127 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err127];
@@ -39133,82 +39142,79 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key7 in data48) {
-              if (!(key7 === 'minRxMilliseconds' || key7 === 'minTxMilliseconds' || key7 === 'multiplier')) {
-                const err128 = {
+            if (data49 < 1 || isNaN(data49)) {
+              const err128 = {
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
+              };
+              if (vErrors === null) {
+                vErrors = [err128];
+              } else {
+                vErrors.push(err128);
+              }
+              errors++;
+            }
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data50 = data3.bfd;
+          if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+            if (data50.minRxMilliseconds === undefined) {
+              const err129 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err129];
+              } else {
+                vErrors.push(err129);
+              }
+              errors++;
+            }
+            if (data50.minTxMilliseconds === undefined) {
+              const err130 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err130];
+              } else {
+                vErrors.push(err130);
+              }
+              errors++;
+            }
+            if (data50.multiplier === undefined) {
+              const err131 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err131];
+              } else {
+                vErrors.push(err131);
+              }
+              errors++;
+            }
+            for (const key8 in data50) {
+              if (!(key8 === 'minRxMilliseconds' || key8 === 'minTxMilliseconds' || key8 === 'multiplier')) {
+                const err132 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key7 },
+                  params: { additionalProperty: key8 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err128];
-                } else {
-                  vErrors.push(err128);
-                }
-                errors++;
-              }
-            }
-            if (data48.minRxMilliseconds !== undefined) {
-              const data49 = data48.minRxMilliseconds;
-              if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
-                const err129 = {
-                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err129];
-                } else {
-                  vErrors.push(err129);
-                }
-                errors++;
-              }
-              if (typeof data49 == 'number' && isFinite(data49)) {
-                if (data49 > 60000 || isNaN(data49)) {
-                  const err130 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err130];
-                  } else {
-                    vErrors.push(err130);
-                  }
-                  errors++;
-                }
-                if (data49 < 100 || isNaN(data49)) {
-                  const err131 = {
-                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err131];
-                  } else {
-                    vErrors.push(err131);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data48.minTxMilliseconds !== undefined) {
-              const data50 = data48.minTxMilliseconds;
-              if (!(typeof data50 == 'number' && !(data50 % 1) && !isNaN(data50) && isFinite(data50))) {
-                const err132 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
                 };
                 if (vErrors === null) {
                   vErrors = [err132];
@@ -39217,29 +39223,32 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (typeof data50 == 'number' && isFinite(data50)) {
-                if (data50 > 60000 || isNaN(data50)) {
-                  const err133 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
+            }
+            if (data50.minRxMilliseconds !== undefined) {
+              const data51 = data50.minRxMilliseconds;
+              if (!(typeof data51 == 'number' && !(data51 % 1) && !isNaN(data51) && isFinite(data51))) {
+                const err133 = {
+                  instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err133];
+                } else {
+                  vErrors.push(err133);
+                }
+                errors++;
+              }
+              if (typeof data51 == 'number' && isFinite(data51)) {
+                if (data51 > 60000 || isNaN(data51)) {
+                  const err134 = {
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
                     params: { comparison: '<=', limit: 60000 },
                     message: 'must be <= 60000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err133];
-                  } else {
-                    vErrors.push(err133);
-                  }
-                  errors++;
-                }
-                if (data50 < 100 || isNaN(data50)) {
-                  const err134 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err134];
@@ -39248,48 +39257,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+                if (data51 < 100 || isNaN(data51)) {
+                  const err135 = {
+                    instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err135];
+                  } else {
+                    vErrors.push(err135);
+                  }
+                  errors++;
+                }
               }
             }
-            if (data48.multiplier !== undefined) {
-              const data51 = data48.multiplier;
-              if (!(typeof data51 == 'number' && !(data51 % 1) && !isNaN(data51) && isFinite(data51))) {
-                const err135 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+            if (data50.minTxMilliseconds !== undefined) {
+              const data52 = data50.minTxMilliseconds;
+              if (!(typeof data52 == 'number' && !(data52 % 1) && !isNaN(data52) && isFinite(data52))) {
+                const err136 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err135];
+                  vErrors = [err136];
                 } else {
-                  vErrors.push(err135);
+                  vErrors.push(err136);
                 }
                 errors++;
               }
-              if (typeof data51 == 'number' && isFinite(data51)) {
-                if (data51 > 20 || isNaN(data51)) {
-                  const err136 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err136];
-                  } else {
-                    vErrors.push(err136);
-                  }
-                  errors++;
-                }
-                if (data51 < 2 || isNaN(data51)) {
+              if (typeof data52 == 'number' && isFinite(data52)) {
+                if (data52 > 60000 || isNaN(data52)) {
                   const err137 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 2 },
-                    message: 'must be >= 2',
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err137];
@@ -39298,10 +39307,75 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+                if (data52 < 100 || isNaN(data52)) {
+                  const err138 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err138];
+                  } else {
+                    vErrors.push(err138);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data50.multiplier !== undefined) {
+              const data53 = data50.multiplier;
+              if (!(typeof data53 == 'number' && !(data53 % 1) && !isNaN(data53) && isFinite(data53))) {
+                const err139 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err139];
+                } else {
+                  vErrors.push(err139);
+                }
+                errors++;
+              }
+              if (typeof data53 == 'number' && isFinite(data53)) {
+                if (data53 > 20 || isNaN(data53)) {
+                  const err140 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err140];
+                  } else {
+                    vErrors.push(err140);
+                  }
+                  errors++;
+                }
+                if (data53 < 2 || isNaN(data53)) {
+                  const err141 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 2 },
+                    message: 'must be >= 2',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err141];
+                  } else {
+                    vErrors.push(err141);
+                  }
+                  errors++;
+                }
               }
             }
           } else {
-            const err138 = {
+            const err142 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -39309,18 +39383,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err138];
+              vErrors = [err142];
             } else {
-              vErrors.push(err138);
+              vErrors.push(err142);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data52 = data3.mirroring;
-          if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
-            if (data52.nodeInterfaces === undefined) {
-              const err139 = {
+          const data54 = data3.mirroring;
+          if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+            if (data54.nodeInterfaces === undefined) {
+              const err143 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -39328,41 +39402,41 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err139];
+                vErrors = [err143];
               } else {
-                vErrors.push(err139);
+                vErrors.push(err143);
               }
               errors++;
             }
-            for (const key8 in data52) {
+            for (const key9 in data54) {
               if (
                 !(
-                  key8 === 'nodeInterfaces' ||
-                  key8 === 'collectors' ||
-                  key8 === 'namespaceSelector' ||
-                  key8 === 'nodeMirror' ||
-                  key8 === 'sessionsPerNamespace'
+                  key9 === 'nodeInterfaces' ||
+                  key9 === 'collectors' ||
+                  key9 === 'namespaceSelector' ||
+                  key9 === 'nodeMirror' ||
+                  key9 === 'sessionsPerNamespace'
                 )
               ) {
-                const err140 = {
+                const err144 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key8 },
+                  params: { additionalProperty: key9 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err140];
+                  vErrors = [err144];
                 } else {
-                  vErrors.push(err140);
+                  vErrors.push(err144);
                 }
                 errors++;
               }
             }
-            if (data52.nodeInterfaces !== undefined) {
-              const data53 = data52.nodeInterfaces;
-              if (typeof data53 !== 'string') {
-                const err141 = {
+            if (data54.nodeInterfaces !== undefined) {
+              const data55 = data54.nodeInterfaces;
+              if (typeof data55 !== 'string') {
+                const err145 = {
                   instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
                   keyword: 'type',
@@ -39370,14 +39444,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err141];
+                  vErrors = [err145];
                 } else {
-                  vErrors.push(err141);
+                  vErrors.push(err145);
                 }
                 errors++;
               }
-              if (!(data53 === 'Allowed' || data53 === 'Denied')) {
-                const err142 = {
+              if (!(data55 === 'Allowed' || data55 === 'Denied')) {
+                const err146 = {
                   instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
                   keyword: 'enum',
@@ -39387,18 +39461,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
-                  vErrors = [err142];
+                  vErrors = [err146];
                 } else {
-                  vErrors.push(err142);
+                  vErrors.push(err146);
                 }
                 errors++;
               }
             }
-            if (data52.collectors !== undefined) {
-              const data54 = data52.collectors;
-              if (Array.isArray(data54)) {
-                if (data54.length > 32) {
-                  const err143 = {
+            if (data54.collectors !== undefined) {
+              const data56 = data54.collectors;
+              if (Array.isArray(data56)) {
+                if (data56.length > 32) {
+                  const err147 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -39406,18 +39480,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err143];
+                    vErrors = [err147];
                   } else {
-                    vErrors.push(err143);
+                    vErrors.push(err147);
                   }
                   errors++;
                 }
-                const len7 = data54.length;
+                const len7 = data56.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data55 = data54[i7];
-                  if (typeof data55 === 'string') {
-                    if (data55.length > 64) {
-                      const err144 = {
+                  const data57 = data56[i7];
+                  if (typeof data57 === 'string') {
+                    if (data57.length > 64) {
+                      const err148 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -39425,14 +39499,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err144];
+                        vErrors = [err148];
                       } else {
-                        vErrors.push(err144);
+                        vErrors.push(err148);
                       }
                       errors++;
                     }
                   } else {
-                    const err145 = {
+                    const err149 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -39440,25 +39514,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err145];
+                      vErrors = [err149];
                     } else {
-                      vErrors.push(err145);
+                      vErrors.push(err149);
                     }
                     errors++;
                   }
                 }
-                let i8 = data54.length;
+                let i8 = data56.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data54[i8];
+                    const item0 = data56[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err146 = {
+                      const err150 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -39466,9 +39540,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err146];
+                        vErrors = [err150];
                       } else {
-                        vErrors.push(err146);
+                        vErrors.push(err150);
                       }
                       errors++;
                       break;
@@ -39477,7 +39551,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err147 = {
+                const err151 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -39485,103 +39559,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err147];
+                  vErrors = [err151];
                 } else {
-                  vErrors.push(err147);
+                  vErrors.push(err151);
                 }
                 errors++;
               }
             }
-            if (data52.namespaceSelector !== undefined) {
-              const data56 = data52.namespaceSelector;
-              if (data56 && typeof data56 == 'object' && !Array.isArray(data56)) {
-                for (const key9 in data56) {
-                  if (!(key9 === 'matchLabels' || key9 === 'matchExpressions')) {
-                    const err148 = {
+            if (data54.namespaceSelector !== undefined) {
+              const data58 = data54.namespaceSelector;
+              if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
+                for (const key10 in data58) {
+                  if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
+                    const err152 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key9 },
+                      params: { additionalProperty: key10 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err148];
-                    } else {
-                      vErrors.push(err148);
-                    }
-                    errors++;
-                  }
-                }
-                if (data56.matchLabels !== undefined) {
-                  const data57 = data56.matchLabels;
-                  if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
-                    if (Object.keys(data57).length > 32) {
-                      const err149 = {
-                        instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
-                        schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
-                        keyword: 'maxProperties',
-                        params: { limit: 32 },
-                        message: 'must NOT have more than 32 properties',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err149];
-                      } else {
-                        vErrors.push(err149);
-                      }
-                      errors++;
-                    }
-                    for (const key10 in data57) {
-                      const data58 = data57[key10];
-                      if (typeof data58 === 'string') {
-                        if (data58.length > 63) {
-                          const err150 = {
-                            instancePath:
-                              instancePath +
-                              '/spec/mirroring/namespaceSelector/matchLabels/' +
-                              key10.replace(/~/g, '~0').replace(/\//g, '~1'),
-                            schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err150];
-                          } else {
-                            vErrors.push(err150);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err151 = {
-                          instancePath:
-                            instancePath +
-                            '/spec/mirroring/namespaceSelector/matchLabels/' +
-                            key10.replace(/~/g, '~0').replace(/\//g, '~1'),
-                          schemaPath:
-                            '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err151];
-                        } else {
-                          vErrors.push(err151);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err152 = {
-                      instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
                     };
                     if (vErrors === null) {
                       vErrors = [err152];
@@ -39591,17 +39587,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data56.matchExpressions !== undefined) {
-                  const data59 = data56.matchExpressions;
-                  if (Array.isArray(data59)) {
-                    if (data59.length > 16) {
+                if (data58.matchLabels !== undefined) {
+                  const data59 = data58.matchLabels;
+                  if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
+                    if (Object.keys(data59).length > 32) {
                       const err153 = {
-                        instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
+                        instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 16 },
-                        message: 'must NOT have more than 16 items',
+                          '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                        keyword: 'maxProperties',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
                         vErrors = [err153];
@@ -39610,18 +39606,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    const len8 = data59.length;
-                    for (let i9 = 0; i9 < len8; i9++) {
-                      const data60 = data59[i9];
-                      if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
-                        if (data60.key === undefined) {
+                    for (const key11 in data59) {
+                      const data60 = data59[key11];
+                      if (typeof data60 === 'string') {
+                        if (data60.length > 63) {
                           const err154 = {
-                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
+                            instancePath:
+                              instancePath +
+                              '/spec/mirroring/namespaceSelector/matchLabels/' +
+                              key11.replace(/~/g, '~0').replace(/\//g, '~1'),
                             schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
-                            keyword: 'required',
-                            params: { missingProperty: 'key' },
-                            message: "must have required property '" + 'key' + "'",
+                              '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err154];
@@ -39630,8 +39628,84 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        if (data60.operator === undefined) {
-                          const err155 = {
+                      } else {
+                        const err155 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/mirroring/namespaceSelector/matchLabels/' +
+                            key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err155];
+                        } else {
+                          vErrors.push(err155);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err156 = {
+                      instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err156];
+                    } else {
+                      vErrors.push(err156);
+                    }
+                    errors++;
+                  }
+                }
+                if (data58.matchExpressions !== undefined) {
+                  const data61 = data58.matchExpressions;
+                  if (Array.isArray(data61)) {
+                    if (data61.length > 16) {
+                      const err157 = {
+                        instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err157];
+                      } else {
+                        vErrors.push(err157);
+                      }
+                      errors++;
+                    }
+                    const len8 = data61.length;
+                    for (let i9 = 0; i9 < len8; i9++) {
+                      const data62 = data61[i9];
+                      if (data62 && typeof data62 == 'object' && !Array.isArray(data62)) {
+                        if (data62.key === undefined) {
+                          const err158 = {
+                            instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'key' },
+                            message: "must have required property '" + 'key' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err158];
+                          } else {
+                            vErrors.push(err158);
+                          }
+                          errors++;
+                        }
+                        if (data62.operator === undefined) {
+                          const err159 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39640,35 +39714,35 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err155];
+                            vErrors = [err159];
                           } else {
-                            vErrors.push(err155);
+                            vErrors.push(err159);
                           }
                           errors++;
                         }
-                        for (const key11 in data60) {
-                          if (!(key11 === 'key' || key11 === 'operator' || key11 === 'values')) {
-                            const err156 = {
+                        for (const key12 in data62) {
+                          if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
+                            const err160 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
-                              params: { additionalProperty: key11 },
+                              params: { additionalProperty: key12 },
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err156];
+                              vErrors = [err160];
                             } else {
-                              vErrors.push(err156);
+                              vErrors.push(err160);
                             }
                             errors++;
                           }
                         }
-                        if (data60.key !== undefined) {
-                          const data61 = data60.key;
-                          if (typeof data61 === 'string') {
-                            if (data61.length > 317) {
-                              const err157 = {
+                        if (data62.key !== undefined) {
+                          const data63 = data62.key;
+                          if (typeof data63 === 'string') {
+                            if (data63.length > 317) {
+                              const err161 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
                                 schemaPath:
@@ -39678,14 +39752,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 317 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err157];
+                                vErrors = [err161];
                               } else {
-                                vErrors.push(err157);
+                                vErrors.push(err161);
                               }
                               errors++;
                             }
                           } else {
-                            const err158 = {
+                            const err162 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
                               schemaPath:
@@ -39695,17 +39769,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err158];
+                              vErrors = [err162];
                             } else {
-                              vErrors.push(err158);
+                              vErrors.push(err162);
                             }
                             errors++;
                           }
                         }
-                        if (data60.operator !== undefined) {
-                          const data62 = data60.operator;
-                          if (typeof data62 !== 'string') {
-                            const err159 = {
+                        if (data62.operator !== undefined) {
+                          const data64 = data62.operator;
+                          if (typeof data64 !== 'string') {
+                            const err163 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39715,16 +39789,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err159];
+                              vErrors = [err163];
                             } else {
-                              vErrors.push(err159);
+                              vErrors.push(err163);
                             }
                             errors++;
                           }
                           if (
-                            !(data62 === 'In' || data62 === 'NotIn' || data62 === 'Exists' || data62 === 'DoesNotExist')
+                            !(data64 === 'In' || data64 === 'NotIn' || data64 === 'Exists' || data64 === 'DoesNotExist')
                           ) {
-                            const err160 = {
+                            const err164 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39738,18 +39812,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err160];
+                              vErrors = [err164];
                             } else {
-                              vErrors.push(err160);
+                              vErrors.push(err164);
                             }
                             errors++;
                           }
                         }
-                        if (data60.values !== undefined) {
-                          const data63 = data60.values;
-                          if (Array.isArray(data63)) {
-                            if (data63.length > 32) {
-                              const err161 = {
+                        if (data62.values !== undefined) {
+                          const data65 = data62.values;
+                          if (Array.isArray(data65)) {
+                            if (data65.length > 32) {
+                              const err165 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -39759,18 +39833,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err161];
+                                vErrors = [err165];
                               } else {
-                                vErrors.push(err161);
+                                vErrors.push(err165);
                               }
                               errors++;
                             }
-                            const len9 = data63.length;
+                            const len9 = data65.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data64 = data63[i10];
-                              if (typeof data64 === 'string') {
-                                if (data64.length > 63) {
-                                  const err162 = {
+                              const data66 = data65[i10];
+                              if (typeof data66 === 'string') {
+                                if (data66.length > 63) {
+                                  const err166 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39784,14 +39858,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err162];
+                                    vErrors = [err166];
                                   } else {
-                                    vErrors.push(err162);
+                                    vErrors.push(err166);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err163 = {
+                                const err167 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39805,15 +39879,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err163];
+                                  vErrors = [err167];
                                 } else {
-                                  vErrors.push(err163);
+                                  vErrors.push(err167);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err164 = {
+                            const err168 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -39823,15 +39897,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err164];
+                              vErrors = [err168];
                             } else {
-                              vErrors.push(err164);
+                              vErrors.push(err168);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err165 = {
+                        const err169 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -39840,15 +39914,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err165];
+                          vErrors = [err169];
                         } else {
-                          vErrors.push(err165);
+                          vErrors.push(err169);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err166 = {
+                    const err170 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -39857,15 +39931,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err166];
+                      vErrors = [err170];
                     } else {
-                      vErrors.push(err166);
+                      vErrors.push(err170);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err167 = {
+                const err171 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -39873,18 +39947,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err167];
+                  vErrors = [err171];
                 } else {
-                  vErrors.push(err167);
+                  vErrors.push(err171);
                 }
                 errors++;
               }
             }
-            if (data52.nodeMirror !== undefined) {
-              const data65 = data52.nodeMirror;
-              if (data65 && typeof data65 == 'object' && !Array.isArray(data65)) {
-                if (data65.nodeSelector === undefined) {
-                  const err168 = {
+            if (data54.nodeMirror !== undefined) {
+              const data67 = data54.nodeMirror;
+              if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
+                if (data67.nodeSelector === undefined) {
+                  const err172 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
@@ -39892,14 +39966,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'nodeSelector' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err168];
+                    vErrors = [err172];
                   } else {
-                    vErrors.push(err168);
+                    vErrors.push(err172);
                   }
                   errors++;
                 }
-                if (data65.interface === undefined) {
-                  const err169 = {
+                if (data67.interface === undefined) {
+                  const err173 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
@@ -39907,14 +39981,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'interface' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err169];
+                    vErrors = [err173];
                   } else {
-                    vErrors.push(err169);
+                    vErrors.push(err173);
                   }
                   errors++;
                 }
-                if (data65.direction === undefined) {
-                  const err170 = {
+                if (data67.direction === undefined) {
+                  const err174 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
@@ -39922,119 +39996,41 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'direction' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err170];
+                    vErrors = [err174];
                   } else {
-                    vErrors.push(err170);
+                    vErrors.push(err174);
                   }
                   errors++;
                 }
-                for (const key12 in data65) {
-                  if (!(key12 === 'nodeSelector' || key12 === 'interface' || key12 === 'direction')) {
-                    const err171 = {
+                for (const key13 in data67) {
+                  if (!(key13 === 'nodeSelector' || key13 === 'interface' || key13 === 'direction')) {
+                    const err175 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror',
                       schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key12 },
+                      params: { additionalProperty: key13 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err171];
+                      vErrors = [err175];
                     } else {
-                      vErrors.push(err171);
+                      vErrors.push(err175);
                     }
                     errors++;
                   }
                 }
-                if (data65.nodeSelector !== undefined) {
-                  const data66 = data65.nodeSelector;
-                  if (data66 && typeof data66 == 'object' && !Array.isArray(data66)) {
-                    for (const key13 in data66) {
-                      if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
-                        const err172 = {
+                if (data67.nodeSelector !== undefined) {
+                  const data68 = data67.nodeSelector;
+                  if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
+                    for (const key14 in data68) {
+                      if (!(key14 === 'matchLabels' || key14 === 'matchExpressions')) {
+                        const err176 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key13 },
+                          params: { additionalProperty: key14 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err172];
-                        } else {
-                          vErrors.push(err172);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data66.matchLabels !== undefined) {
-                      const data67 = data66.matchLabels;
-                      if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
-                        if (Object.keys(data67).length > 32) {
-                          const err173 = {
-                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
-                            schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
-                            keyword: 'maxProperties',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 properties',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err173];
-                          } else {
-                            vErrors.push(err173);
-                          }
-                          errors++;
-                        }
-                        for (const key14 in data67) {
-                          const data68 = data67[key14];
-                          if (typeof data68 === 'string') {
-                            if (data68.length > 63) {
-                              const err174 = {
-                                instancePath:
-                                  instancePath +
-                                  '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
-                                  key14.replace(/~/g, '~0').replace(/\//g, '~1'),
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 63 },
-                                message: 'must NOT have more than 63 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err174];
-                              } else {
-                                vErrors.push(err174);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err175 = {
-                              instancePath:
-                                instancePath +
-                                '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
-                                key14.replace(/~/g, '~0').replace(/\//g, '~1'),
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err175];
-                            } else {
-                              vErrors.push(err175);
-                            }
-                            errors++;
-                          }
-                        }
-                      } else {
-                        const err176 = {
-                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
-                          schemaPath:
-                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
-                          keyword: 'type',
-                          params: { type: 'object' },
-                          message: 'must be object',
                         };
                         if (vErrors === null) {
                           vErrors = [err176];
@@ -40044,17 +40040,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data66.matchExpressions !== undefined) {
-                      const data69 = data66.matchExpressions;
-                      if (Array.isArray(data69)) {
-                        if (data69.length > 16) {
+                    if (data68.matchLabels !== undefined) {
+                      const data69 = data68.matchLabels;
+                      if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
+                        if (Object.keys(data69).length > 32) {
                           const err177 = {
-                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
+                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                             schemaPath:
-                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
+                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
                             vErrors = [err177];
@@ -40063,12 +40059,90 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        const len10 = data69.length;
-                        for (let i11 = 0; i11 < len10; i11++) {
-                          const data70 = data69[i11];
-                          if (data70 && typeof data70 == 'object' && !Array.isArray(data70)) {
-                            if (data70.key === undefined) {
+                        for (const key15 in data69) {
+                          const data70 = data69[key15];
+                          if (typeof data70 === 'string') {
+                            if (data70.length > 63) {
                               const err178 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
+                                  key15.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err178];
+                              } else {
+                                vErrors.push(err178);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err179 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
+                                key15.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err179];
+                            } else {
+                              vErrors.push(err179);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err180 = {
+                          instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err180];
+                        } else {
+                          vErrors.push(err180);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data68.matchExpressions !== undefined) {
+                      const data71 = data68.matchExpressions;
+                      if (Array.isArray(data71)) {
+                        if (data71.length > 16) {
+                          const err181 = {
+                            instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err181];
+                          } else {
+                            vErrors.push(err181);
+                          }
+                          errors++;
+                        }
+                        const len10 = data71.length;
+                        for (let i11 = 0; i11 < len10; i11++) {
+                          const data72 = data71[i11];
+                          if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
+                            if (data72.key === undefined) {
+                              const err182 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40078,14 +40152,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err178];
+                                vErrors = [err182];
                               } else {
-                                vErrors.push(err178);
+                                vErrors.push(err182);
                               }
                               errors++;
                             }
-                            if (data70.operator === undefined) {
-                              const err179 = {
+                            if (data72.operator === undefined) {
+                              const err183 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40095,36 +40169,36 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err179];
+                                vErrors = [err183];
                               } else {
-                                vErrors.push(err179);
+                                vErrors.push(err183);
                               }
                               errors++;
                             }
-                            for (const key15 in data70) {
-                              if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
-                                const err180 = {
+                            for (const key16 in data72) {
+                              if (!(key16 === 'key' || key16 === 'operator' || key16 === 'values')) {
+                                const err184 = {
                                   instancePath:
                                     instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                   schemaPath:
                                     '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
-                                  params: { additionalProperty: key15 },
+                                  params: { additionalProperty: key16 },
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err180];
+                                  vErrors = [err184];
                                 } else {
-                                  vErrors.push(err180);
+                                  vErrors.push(err184);
                                 }
                                 errors++;
                               }
                             }
-                            if (data70.key !== undefined) {
-                              const data71 = data70.key;
-                              if (typeof data71 === 'string') {
-                                if (data71.length > 317) {
-                                  const err181 = {
+                            if (data72.key !== undefined) {
+                              const data73 = data72.key;
+                              if (typeof data73 === 'string') {
+                                if (data73.length > 317) {
+                                  const err185 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40137,14 +40211,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err181];
+                                    vErrors = [err185];
                                   } else {
-                                    vErrors.push(err181);
+                                    vErrors.push(err185);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err182 = {
+                                const err186 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40157,17 +40231,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err182];
+                                  vErrors = [err186];
                                 } else {
-                                  vErrors.push(err182);
+                                  vErrors.push(err186);
                                 }
                                 errors++;
                               }
                             }
-                            if (data70.operator !== undefined) {
-                              const data72 = data70.operator;
-                              if (typeof data72 !== 'string') {
-                                const err183 = {
+                            if (data72.operator !== undefined) {
+                              const data74 = data72.operator;
+                              if (typeof data74 !== 'string') {
+                                const err187 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40180,21 +40254,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err183];
+                                  vErrors = [err187];
                                 } else {
-                                  vErrors.push(err183);
+                                  vErrors.push(err187);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data72 === 'In' ||
-                                  data72 === 'NotIn' ||
-                                  data72 === 'Exists' ||
-                                  data72 === 'DoesNotExist'
+                                  data74 === 'In' ||
+                                  data74 === 'NotIn' ||
+                                  data74 === 'Exists' ||
+                                  data74 === 'DoesNotExist'
                                 )
                               ) {
-                                const err184 = {
+                                const err188 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40211,18 +40285,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err184];
+                                  vErrors = [err188];
                                 } else {
-                                  vErrors.push(err184);
+                                  vErrors.push(err188);
                                 }
                                 errors++;
                               }
                             }
-                            if (data70.values !== undefined) {
-                              const data73 = data70.values;
-                              if (Array.isArray(data73)) {
-                                if (data73.length > 32) {
-                                  const err185 = {
+                            if (data72.values !== undefined) {
+                              const data75 = data72.values;
+                              if (Array.isArray(data75)) {
+                                if (data75.length > 32) {
+                                  const err189 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40235,18 +40309,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err185];
+                                    vErrors = [err189];
                                   } else {
-                                    vErrors.push(err185);
+                                    vErrors.push(err189);
                                   }
                                   errors++;
                                 }
-                                const len11 = data73.length;
+                                const len11 = data75.length;
                                 for (let i12 = 0; i12 < len11; i12++) {
-                                  const data74 = data73[i12];
-                                  if (typeof data74 === 'string') {
-                                    if (data74.length > 63) {
-                                      const err186 = {
+                                  const data76 = data75[i12];
+                                  if (typeof data76 === 'string') {
+                                    if (data76.length > 63) {
+                                      const err190 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40260,14 +40334,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err186];
+                                        vErrors = [err190];
                                       } else {
-                                        vErrors.push(err186);
+                                        vErrors.push(err190);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err187 = {
+                                    const err191 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40281,15 +40355,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err187];
+                                      vErrors = [err191];
                                     } else {
-                                      vErrors.push(err187);
+                                      vErrors.push(err191);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err188 = {
+                                const err192 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40302,15 +40376,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err188];
+                                  vErrors = [err192];
                                 } else {
-                                  vErrors.push(err188);
+                                  vErrors.push(err192);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err189 = {
+                            const err193 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                               schemaPath:
@@ -40320,15 +40394,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err189];
+                              vErrors = [err193];
                             } else {
-                              vErrors.push(err189);
+                              vErrors.push(err193);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err190 = {
+                        const err194 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
@@ -40337,15 +40411,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err190];
+                          vErrors = [err194];
                         } else {
-                          vErrors.push(err190);
+                          vErrors.push(err194);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err191 = {
+                    const err195 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
@@ -40354,18 +40428,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err191];
+                      vErrors = [err195];
                     } else {
-                      vErrors.push(err191);
+                      vErrors.push(err195);
                     }
                     errors++;
                   }
                 }
-                if (data65.interface !== undefined) {
-                  const data75 = data65.interface;
-                  if (typeof data75 === 'string') {
-                    if (data75.length > 32) {
-                      const err192 = {
+                if (data67.interface !== undefined) {
+                  const data77 = data67.interface;
+                  if (typeof data77 === 'string') {
+                    if (data77.length > 32) {
+                      const err196 = {
                         instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
@@ -40374,14 +40448,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err192];
+                        vErrors = [err196];
                       } else {
-                        vErrors.push(err192);
+                        vErrors.push(err196);
                       }
                       errors++;
                     }
                   } else {
-                    const err193 = {
+                    const err197 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
@@ -40390,17 +40464,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err193];
+                      vErrors = [err197];
                     } else {
-                      vErrors.push(err193);
+                      vErrors.push(err197);
                     }
                     errors++;
                   }
                 }
-                if (data65.direction !== undefined) {
-                  const data76 = data65.direction;
-                  if (typeof data76 !== 'string') {
-                    const err194 = {
+                if (data67.direction !== undefined) {
+                  const data78 = data67.direction;
+                  if (typeof data78 !== 'string') {
+                    const err198 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
@@ -40409,14 +40483,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err194];
+                      vErrors = [err198];
                     } else {
-                      vErrors.push(err194);
+                      vErrors.push(err198);
                     }
                     errors++;
                   }
-                  if (!(data76 === 'Ingress' || data76 === 'Egress' || data76 === 'Both')) {
-                    const err195 = {
+                  if (!(data78 === 'Ingress' || data78 === 'Egress' || data78 === 'Both')) {
+                    const err199 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
@@ -40428,15 +40502,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err195];
+                      vErrors = [err199];
                     } else {
-                      vErrors.push(err195);
+                      vErrors.push(err199);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err196 = {
+                const err200 = {
                   instancePath: instancePath + '/spec/mirroring/nodeMirror',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
                   keyword: 'type',
@@ -40444,90 +40518,22 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err196];
+                  vErrors = [err200];
                 } else {
-                  vErrors.push(err196);
+                  vErrors.push(err200);
                 }
                 errors++;
               }
             }
-            if (data52.sessionsPerNamespace !== undefined) {
-              const data77 = data52.sessionsPerNamespace;
-              if (!(typeof data77 == 'number' && !(data77 % 1) && !isNaN(data77) && isFinite(data77))) {
-                const err197 = {
+            if (data54.sessionsPerNamespace !== undefined) {
+              const data79 = data54.sessionsPerNamespace;
+              if (!(typeof data79 == 'number' && !(data79 % 1) && !isNaN(data79) && isFinite(data79))) {
+                const err201 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err197];
-                } else {
-                  vErrors.push(err197);
-                }
-                errors++;
-              }
-              if (typeof data77 == 'number' && isFinite(data77)) {
-                if (data77 > 1000 || isNaN(data77)) {
-                  const err198 = {
-                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 1000 },
-                    message: 'must be <= 1000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err198];
-                  } else {
-                    vErrors.push(err198);
-                  }
-                  errors++;
-                }
-                if (data77 < 0 || isNaN(data77)) {
-                  const err199 = {
-                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 0 },
-                    message: 'must be >= 0',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err199];
-                  } else {
-                    vErrors.push(err199);
-                  }
-                  errors++;
-                }
-              }
-            }
-          } else {
-            const err200 = {
-              instancePath: instancePath + '/spec/mirroring',
-              schemaPath: '#/properties/spec/properties/mirroring/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err200];
-            } else {
-              vErrors.push(err200);
-            }
-            errors++;
-          }
-        }
-        if (data3.database !== undefined) {
-          const data78 = data3.database;
-          if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
-            for (const key16 in data78) {
-              if (!(key16 === 'northbound' || key16 === 'southbound' || key16 === 'tlsSecret')) {
-                const err201 = {
-                  instancePath: instancePath + '/spec/database',
-                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key16 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err201];
@@ -40536,17 +40542,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-            }
-            if (data78.northbound !== undefined) {
-              const data79 = data78.northbound;
-              if (Array.isArray(data79)) {
-                if (data79.length > 5) {
+              if (typeof data79 == 'number' && isFinite(data79)) {
+                if (data79 > 1000 || isNaN(data79)) {
                   const err202 = {
-                    instancePath: instancePath + '/spec/database/northbound',
-                    schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 5 },
-                    message: 'must NOT have more than 5 items',
+                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 1000 },
+                    message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
                     vErrors = [err202];
@@ -40555,13 +40558,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data79.length < 1) {
+                if (data79 < 0 || isNaN(data79)) {
                   const err203 = {
-                    instancePath: instancePath + '/spec/database/northbound',
-                    schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
+                    instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 0 },
+                    message: 'must be >= 0',
                   };
                   if (vErrors === null) {
                     vErrors = [err203];
@@ -40570,67 +40573,69 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                const len12 = data79.length;
-                for (let i13 = 0; i13 < len12; i13++) {
-                  const data80 = data79[i13];
-                  if (typeof data80 === 'string') {
-                    if (data80.length > 253) {
-                      const err204 = {
-                        instancePath: instancePath + '/spec/database/northbound/' + i13,
-                        schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 253 },
-                        message: 'must NOT have more than 253 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err204];
-                      } else {
-                        vErrors.push(err204);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err205 = {
-                      instancePath: instancePath + '/spec/database/northbound/' + i13,
-                      schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err205];
-                    } else {
-                      vErrors.push(err205);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err206 = {
-                  instancePath: instancePath + '/spec/database/northbound',
-                  schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
-                  keyword: 'type',
-                  params: { type: 'array' },
-                  message: 'must be array',
+              }
+            }
+          } else {
+            const err204 = {
+              instancePath: instancePath + '/spec/mirroring',
+              schemaPath: '#/properties/spec/properties/mirroring/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err204];
+            } else {
+              vErrors.push(err204);
+            }
+            errors++;
+          }
+        }
+        if (data3.database !== undefined) {
+          const data80 = data3.database;
+          if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
+            for (const key17 in data80) {
+              if (!(key17 === 'northbound' || key17 === 'southbound' || key17 === 'tlsSecret')) {
+                const err205 = {
+                  instancePath: instancePath + '/spec/database',
+                  schemaPath: '#/properties/spec/properties/database/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key17 },
+                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err206];
+                  vErrors = [err205];
                 } else {
-                  vErrors.push(err206);
+                  vErrors.push(err205);
                 }
                 errors++;
               }
             }
-            if (data78.southbound !== undefined) {
-              const data81 = data78.southbound;
+            if (data80.northbound !== undefined) {
+              const data81 = data80.northbound;
               if (Array.isArray(data81)) {
                 if (data81.length > 5) {
-                  const err207 = {
-                    instancePath: instancePath + '/spec/database/southbound',
-                    schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
+                  const err206 = {
+                    instancePath: instancePath + '/spec/database/northbound',
+                    schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
                     params: { limit: 5 },
                     message: 'must NOT have more than 5 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err206];
+                  } else {
+                    vErrors.push(err206);
+                  }
+                  errors++;
+                }
+                if (data81.length < 1) {
+                  const err207 = {
+                    instancePath: instancePath + '/spec/database/northbound',
+                    schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err207];
@@ -40639,82 +40644,82 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data81.length < 1) {
-                  const err208 = {
-                    instancePath: instancePath + '/spec/database/southbound',
-                    schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
-                    keyword: 'minItems',
-                    params: { limit: 1 },
-                    message: 'must NOT have fewer than 1 items',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err208];
-                  } else {
-                    vErrors.push(err208);
-                  }
-                  errors++;
-                }
-                const len13 = data81.length;
-                for (let i14 = 0; i14 < len13; i14++) {
-                  const data82 = data81[i14];
+                const len12 = data81.length;
+                for (let i13 = 0; i13 < len12; i13++) {
+                  const data82 = data81[i13];
                   if (typeof data82 === 'string') {
                     if (data82.length > 253) {
-                      const err209 = {
-                        instancePath: instancePath + '/spec/database/southbound/' + i14,
-                        schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
+                      const err208 = {
+                        instancePath: instancePath + '/spec/database/northbound/' + i13,
+                        schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 253 },
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err209];
+                        vErrors = [err208];
                       } else {
-                        vErrors.push(err209);
+                        vErrors.push(err208);
                       }
                       errors++;
                     }
                   } else {
-                    const err210 = {
-                      instancePath: instancePath + '/spec/database/southbound/' + i14,
-                      schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
+                    const err209 = {
+                      instancePath: instancePath + '/spec/database/northbound/' + i13,
+                      schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err210];
+                      vErrors = [err209];
                     } else {
-                      vErrors.push(err210);
+                      vErrors.push(err209);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err211 = {
-                  instancePath: instancePath + '/spec/database/southbound',
-                  schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
+                const err210 = {
+                  instancePath: instancePath + '/spec/database/northbound',
+                  schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err211];
+                  vErrors = [err210];
                 } else {
-                  vErrors.push(err211);
+                  vErrors.push(err210);
                 }
                 errors++;
               }
             }
-            if (data78.tlsSecret !== undefined) {
-              const data83 = data78.tlsSecret;
-              if (typeof data83 === 'string') {
-                if (data83.length > 253) {
+            if (data80.southbound !== undefined) {
+              const data83 = data80.southbound;
+              if (Array.isArray(data83)) {
+                if (data83.length > 5) {
+                  const err211 = {
+                    instancePath: instancePath + '/spec/database/southbound',
+                    schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 5 },
+                    message: 'must NOT have more than 5 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err211];
+                  } else {
+                    vErrors.push(err211);
+                  }
+                  errors++;
+                }
+                if (data83.length < 1) {
                   const err212 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
+                    instancePath: instancePath + '/spec/database/southbound',
+                    schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err212];
@@ -40723,8 +40728,77 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
+                const len13 = data83.length;
+                for (let i14 = 0; i14 < len13; i14++) {
+                  const data84 = data83[i14];
+                  if (typeof data84 === 'string') {
+                    if (data84.length > 253) {
+                      const err213 = {
+                        instancePath: instancePath + '/spec/database/southbound/' + i14,
+                        schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 253 },
+                        message: 'must NOT have more than 253 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err213];
+                      } else {
+                        vErrors.push(err213);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err214 = {
+                      instancePath: instancePath + '/spec/database/southbound/' + i14,
+                      schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err214];
+                    } else {
+                      vErrors.push(err214);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err213 = {
+                const err215 = {
+                  instancePath: instancePath + '/spec/database/southbound',
+                  schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err215];
+                } else {
+                  vErrors.push(err215);
+                }
+                errors++;
+              }
+            }
+            if (data80.tlsSecret !== undefined) {
+              const data85 = data80.tlsSecret;
+              if (typeof data85 === 'string') {
+                if (data85.length > 253) {
+                  const err216 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err216];
+                  } else {
+                    vErrors.push(err216);
+                  }
+                  errors++;
+                }
+              } else {
+                const err217 = {
                   instancePath: instancePath + '/spec/database/tlsSecret',
                   schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
                   keyword: 'type',
@@ -40732,15 +40806,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err213];
+                  vErrors = [err217];
                 } else {
-                  vErrors.push(err213);
+                  vErrors.push(err217);
                 }
                 errors++;
               }
             }
           } else {
-            const err214 = {
+            const err218 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -40748,15 +40822,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err214];
+              vErrors = [err218];
             } else {
-              vErrors.push(err214);
+              vErrors.push(err218);
             }
             errors++;
           }
         }
       } else {
-        const err215 = {
+        const err219 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -40764,17 +40838,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err215];
+          vErrors = [err219];
         } else {
-          vErrors.push(err215);
+          vErrors.push(err219);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data84 = data.status;
-      if (!(data84 && typeof data84 == 'object' && !Array.isArray(data84))) {
-        const err216 = {
+      const data86 = data.status;
+      if (!(data86 && typeof data86 == 'object' && !Array.isArray(data86))) {
+        const err220 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -40782,15 +40856,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err216];
+          vErrors = [err220];
         } else {
-          vErrors.push(err216);
+          vErrors.push(err220);
         }
         errors++;
       }
     }
   } else {
-    const err217 = {
+    const err221 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -40798,9 +40872,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err217];
+      vErrors = [err221];
     } else {
-      vErrors.push(err217);
+      vErrors.push(err221);
     }
     errors++;
   }

@@ -7,6 +7,7 @@ import { besideView } from './beside.ts';
 import { bgpView } from './bgp.ts';
 import { clustersView } from './clusters.ts';
 import { clustersetView } from './clusterset.ts';
+import { compatibilityView } from './compatibility.ts';
 import { dpdkView } from './dpdk.ts';
 import { egressView } from './egress.ts';
 import { encryptionView } from './encryption.ts';
@@ -36,6 +37,7 @@ const views = [
   clustersetView,
   dpdkView,
   policiesView,
+  compatibilityView,
 ] as const;
 
 /** All views, in the order of their lines. */

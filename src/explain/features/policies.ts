@@ -1,6 +1,7 @@
 /** What people see of policies. Those that select a pod are part of its network, in pods.ts. */
 
 import type { NetworkConfig, Vpc } from '../../api/index.ts';
+import { switches, switchWarning } from '../../model/compatibility.ts';
 import { hasFeature, roleHas, roleIn } from '../../model/role.ts';
 import { clusterPolicyNotices } from '../../topology/policies/notices.ts';
 import { conditionOf, notReported } from '../causes.ts';
@@ -31,9 +32,9 @@ export const policiesView: FeatureView<{ readonly policyEnforcement?: string | u
 function enforcementWarning(config: NetworkConfig | undefined, vpcs: readonly Vpc[]): string | undefined {
   const open = vpcs.filter(({ status }) => status?.joinCidrs && !status.forwardedCidrs);
   if (!config || open.length === 0 || !roleHas(roleIn(config.spec), 'serviceProxy')) return undefined;
-  const danger = "policies do not stop clients at the node ports, host ports and load balancers of a pod's own node";
-  if ((config.spec.policyEnforcement ?? config.status?.policyEnforcement) !== 'Strict')
-    return `${danger}: set spec.policyEnforcement: Strict in NetworkConfig default, after "subnetes plan" has shown what that closes`;
+  const entry = switches.policyEnforcement;
+  const legacy = switchWarning(config, 'policyEnforcement', entry);
+  if (legacy !== undefined) return legacy;
   const names = open.map(({ metadata }) => metadata.name).join(', ');
-  return `in Vpc ${names}, ${danger}: Strict needs the upper half of the join network free, so the Vpc needs a larger one or fewer nodes`;
+  return `in Vpc ${names}, ${entry.warning}: Strict needs the upper half of the join network free, so the Vpc needs a larger one or fewer nodes`;
 }

@@ -2,20 +2,18 @@
  * `policyEnforcement: Strict`. A node then sends what it forwards from a second address, so that policies can tell those clients from the node.
  * That address has the same place in the upper half of the join network as the node's own has in the lower half.
  */
+import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Address, formatAddress, parseAddress } from '../../net/address.ts';
 import type { Cidr } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { configOf, hasNodePorts, joinCidrsOf } from './join-network.ts';
+import { hasNodePorts, joinCidrsOf } from './join-network.ts';
 import { nodePortsIn } from './physical-nodes.ts';
 
 /** Whether the NetworkConfig asks for the strict verdict. */
 export const wantsStrict: Derivation<Inputs, boolean> = {
   name: 'wantsStrict',
-  compute(world) {
-    const config = configOf(world);
-    return (config?.spec.policyEnforcement ?? config?.initialEnforcement) === 'Strict';
-  },
+  compute: (world) => hasNewBehavior(world, 'policyEnforcement'),
 };
 
 /** How policies read a range that is wider than the join network. */
@@ -24,10 +22,7 @@ export type RangeMode = 'Exact' | 'Legacy';
 /** The value of `policyRanges` that is in effect. */
 export const rangeMode: Derivation<Inputs, RangeMode> = {
   name: 'rangeMode',
-  compute(world) {
-    const config = configOf(world);
-    return config?.spec.policyRanges ?? config?.initialPolicyRanges ?? 'Legacy';
-  },
+  compute: (world) => (hasNewBehavior(world, 'policyRanges') ? 'Exact' : 'Legacy'),
 };
 
 const sizeOf = ({ first, last }: Cidr): bigint => last - first + 1n;

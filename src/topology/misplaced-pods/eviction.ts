@@ -2,11 +2,11 @@
 
 import type { Verdict } from '../../api/conditions.ts';
 import { systemNamespace } from '../../api/group.ts';
+import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { World } from '../../store/store.ts';
-import { configOf } from '../addressing/join-network.ts';
 
 type Pod = Inputs['Pod'];
 
@@ -29,9 +29,7 @@ export function whySpared(world: World<Inputs>, { meta, virtualMachine, workload
   if (!workload) return 'no controller would replace it';
   if (!replacingKinds.has(workload.kind)) return `it belongs to ${workload.kind} ${workload.name}`;
   if (meta.namespace === 'kube-system' || meta.namespace === systemNamespace) return 'it is in a system namespace';
-  const config = configOf(world);
-  const mode = config?.spec.misplacedPods ?? config?.initialMisplacedPods;
-  return mode === 'Evict' ? undefined : 'spec.misplacedPods of the NetworkConfig is not Evict';
+  return hasNewBehavior(world, 'misplacedPods') ? undefined : 'spec.misplacedPods of the NetworkConfig is not Evict';
 }
 
 /** Why a misplaced pod stays until a person acts. */

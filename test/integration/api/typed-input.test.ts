@@ -430,6 +430,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       routedShortcut: 'Disabled',
       policyEnforcement: 'Strict',
       policyRanges: 'Exact',
+      compatibility: { connectionRate: 'New' },
       flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],

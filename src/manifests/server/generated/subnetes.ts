@@ -1239,6 +1239,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       policyEnforcement: { type: 'string', enum: ['Strict', 'Legacy'] },
       policyRanges: { type: 'string', enum: ['Exact', 'Legacy'] },
       misplacedPods: { type: 'string', enum: ['Evict', 'Report'] },
+      compatibility: { type: 'object', additionalProperties: { type: 'string', enum: ['Old', 'New'] } },
       narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
       routedShortcut: { type: 'string', enum: ['Enabled', 'Disabled'] },
       connectionsPerPod: { type: 'integer' },

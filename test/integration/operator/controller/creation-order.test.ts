@@ -1,5 +1,6 @@
 // Pods that start just before their network, with a real API server. The tests stand in for the workloads' controllers and for the kubelet.
 import assert from 'node:assert/strict';
+import packageFile from '../../../../package.json' with { type: 'json' };
 import type { KubeObject } from '../../../support/bed/kube-api.ts';
 import {
   addressesOf,
@@ -190,6 +191,10 @@ describe('a pod that starts just before its network', function () {
     await evicted('h', 'web');
   });
 
+  it('records the first release of a new installation', () => {
+    assert.equal(bed.get('networkconfigs', 'default')?.status?.firstRelease, packageFile.version);
+  });
+
   it('turns no Subnet red after an upgrade, and is not evicted', async () => {
     await bed.namespace('i');
     await start('i', 'web');
@@ -199,13 +204,14 @@ describe('a pod that starts just before its network', function () {
     await bed.untilAsync('the next second begins', async () => Date.now() >= Date.parse(created) + 1000);
     // An earlier release did not write this field.
     await call('PATCH', '/apis/subnetes.io/v1alpha1/networkconfigs/default/status', {
-      status: { misplacedPods: null },
+      status: { misplacedPods: null, firstRelease: null },
     });
     await bed.startController();
     await bed.until(
       'the default is Report',
       () => bed.get('networkconfigs', 'default')?.status?.misplacedPods === 'Report',
     );
+    assert.equal(bed.get('networkconfigs', 'default')?.status?.firstRelease, undefined);
     await bed.ready('subnets', 'i');
     assert.match((await bed.condition('subnets', 'i', 'PodsElsewhere', 'True')).message, /i\/web/);
     assert.equal(await isTerminating('i', 'web'), false);

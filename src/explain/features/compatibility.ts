@@ -1,0 +1,28 @@
+/** What people see of the switches between old and new behaviour. */
+import { ignoredSwitches, undecidedSwitches } from '../../model/compatibility.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+
+interface Summary {
+  /** The warnings by switch, where an upgraded installation still has the old behaviour. */
+  readonly oldBehavior?: Readonly<Record<string, string>>;
+  readonly ignoredSwitches?: readonly string[];
+}
+
+/** None of the warnings affects whether the installation is ready. */
+export const compatibilityView: FeatureView<Summary> = {
+  status: {
+    read({ config }) {
+      if (!config) return {};
+      // The view of policies prints this warning, because it also depends on the Vpcs.
+      const { policyEnforcement: _, ...oldBehavior } = undecidedSwitches(config);
+      const ignored = ignoredSwitches(config);
+      return {
+        ...(Object.keys(oldBehavior).length > 0 && { oldBehavior }),
+        ...(ignored.length > 0 && { ignoredSwitches: ignored }),
+      };
+    },
+    lines: ({ oldBehavior = {}, ignoredSwitches: ignored = [] }) =>
+      [...Object.values(oldBehavior), ...ignored].map((text) => marked('warning', text)),
+  },
+};

@@ -1,0 +1,175 @@
+/**
+ * The switches between old and new behaviour. A new installation gets the new behaviour, and an upgraded one keeps the old until its admin
+ * switches. This file has the only table of them. `subnetes status` takes its warnings from it, and `make generate` writes
+ * docs/reference/compatibility.md. A further switch needs one row, and no field.
+ */
+import { defaultName, type NetworkConfig } from '../api/index.ts';
+import type { Derivation, World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+import { compareReleases } from './releases.ts';
+import { roleHas, roleIn } from './role.ts';
+
+type Status = NonNullable<NetworkConfig['status']>;
+type Recorded = 'defaultsCreated' | 'firstRelease' | 'policyEnforcement' | 'policyRanges' | 'misplacedPods';
+
+/** The parts of a NetworkConfig that decide the switches. */
+interface Config {
+  readonly spec: NetworkConfig['spec'];
+  readonly status?: { readonly [Name in Recorded]?: Status[Name] | undefined };
+}
+
+/** One switch. */
+export interface Switch {
+  /** The first release whose new installations have the new behaviour. */
+  readonly since: string;
+  /** Both behaviours, as sentences of the manual. */
+  readonly old: string;
+  readonly new: string;
+  /** What is at risk under the old behaviour, as the start of a warning. Without it, the switch has no warning. */
+  readonly warning?: string;
+  /** What to check before switching, as a sentence. */
+  readonly before?: string;
+  /** False where the switch has no effect, so that a warning would be wrong. */
+  matters?(config: Config): boolean;
+  /** Only the switches that are older than `spec.compatibility` have a setting of their own. */
+  readonly setting?: {
+    /** How to get the new behaviour, in the imperative. */
+    readonly advice: string;
+    /** The NetworkConfig's field in both spec and status, and its value for the new behaviour. Absent if the installer has the setting. */
+    readonly field?: readonly [name: 'policyEnforcement' | 'policyRanges' | 'misplacedPods', value: string];
+  };
+}
+
+type Field = NonNullable<NonNullable<Switch['setting']>['field']>;
+
+const setField = (spec: string): string => `set spec.${spec} in NetworkConfig ${defaultName}`;
+const ownField = (...field: Field) => ({ advice: setField(field.join(': ')), field });
+
+const table = {
+  policyEnforcement: {
+    since: '0.3.0',
+    old: "Policies do not stop clients at the NodePorts, hostPorts and load balancers of a pod's own node.",
+    new: 'Policies filter these clients too.',
+    warning: "policies do not stop clients at the node ports, host ports and load balancers of a pod's own node",
+    before: '"subnetes plan" shows which connections that closes.',
+    matters: ({ spec }) => roleHas(roleIn(spec), 'serviceProxy'),
+    setting: ownField('policyEnforcement', 'Strict'),
+  },
+  ovnVersion: {
+    since: '0.3.0',
+    old: 'The bundled OVN is 25.03, which has known faults. A Helm chart that is rendered without a cluster still chooses it.',
+    new: 'The bundled OVN is 26.03 with our patches.',
+    before: "OVN's databases can't go back to the older version.",
+    setting: { advice: 'run "subnetes install --ovn-version 26.03" (Helm: ovn.version)' },
+  },
+  joinRange: {
+    since: '0.3.0',
+    old: 'Nodes reach pods from 100.64.0.0/16, which Tailscale drops. Helm and plain manifests still choose this range.',
+    new: '"subnetes install" chooses 198.19.128.0/18.',
+    before: 'A Vpc that is already attached to the nodes keeps its range.',
+    setting: { advice: 'set spec.joinCidrs in the NetworkConfig of a new installation' },
+  },
+  policyRanges: {
+    since: '0.4.0',
+    old: "A policy's range that contains the join network matches every node.",
+    new: "Such a range matches a node only if it contains one of the node's own addresses.",
+    warning: "a policy's range that contains the join network matches every node, also nodes outside that range",
+    before: 'The policies that would change report RangeContainsJoinNetwork.',
+    matters: (config): boolean => roleHas(roleIn(config.spec), 'serviceProxy') && isNewIn(config, 'policyEnforcement'),
+    setting: ownField('policyRanges', 'Exact'),
+  },
+  misplacedPods: {
+    since: '0.4.0',
+    old: 'The controller only reports a pod that got the wrong network because it started just before its Subnet.',
+    new: 'The controller evicts such a pod if its workload will replace it.',
+    warning: 'a pod that starts just before its Subnet stays in the wrong network until you delete it',
+    matters: ({ spec }) => roleHas(roleIn(spec), 'eviction'),
+    setting: ownField('misplacedPods', 'Evict'),
+  },
+} as const satisfies Readonly<Record<string, Switch>>;
+
+/** The name of a switch. Users write it in `spec.compatibility`, so it never changes. */
+export type SwitchName = keyof typeof table;
+
+/** The switches that the NetworkConfig decides. The installer decides the others. */
+export type ConfigSwitchName = Exclude<SwitchName, 'ovnVersion' | 'joinRange'>;
+
+/** All switches, the oldest first. */
+export const switches: Readonly<Record<SwitchName, Switch>> = table;
+
+const entries = Object.entries(switches) as readonly (readonly [SwitchName, Switch])[];
+
+/** Whether the admin has chosen the new behaviour; `undefined` if the spec is silent. */
+function chosen({ spec }: Config, name: string, { setting }: Switch): boolean | undefined {
+  const [value, newValue] = setting
+    ? [setting.field && spec[setting.field[0]], setting.field?.[1]]
+    : [spec.compatibility?.[name], 'New'];
+  return value === undefined ? undefined : value === newValue;
+}
+
+/** Whether a NetworkConfig has the new behaviour of a switch: by the admin's choice, or else because the installation began with it. */
+export function isNew(config: Config, name: string, entry: Switch): boolean {
+  const { status = {} } = config;
+  const field = entry.setting?.field;
+  const beganNew = entry.setting
+    ? field !== undefined && status[field[0]] === field[1]
+    : status.firstRelease !== undefined && compareReleases(status.firstRelease, entry.since) >= 0;
+  return chosen(config, name, entry) ?? beganNew;
+}
+
+/** {@link isNew} for a row of the table. */
+export function isNewIn(config: Config, name: string): boolean {
+  return entries.some(([each, entry]) => each === name && isNew(config, name, entry));
+}
+
+/** A derivation, so that other edits of the NetworkConfig recompute nothing that depends on a switch. */
+const switchedOn: Derivation<Inputs, boolean> = {
+  name: 'switchedOn',
+  compute(world, name) {
+    const config = world.get('NetworkConfig', defaultName);
+    if (!config) return false;
+    const status = {
+      firstRelease: config.firstRelease,
+      policyEnforcement: config.initialEnforcement,
+      policyRanges: config.initialPolicyRanges,
+      misplacedPods: config.initialMisplacedPods,
+    };
+    return isNewIn({ spec: config.spec, status }, name);
+  },
+};
+
+/** Whether the installation has the new behaviour of a switch. */
+export const hasNewBehavior = (world: World<Inputs>, name: ConfigSwitchName): boolean => world.derive(switchedOn, name);
+
+/** How to get the new behaviour, in the imperative. */
+export const adviceOf = (name: string, { setting }: Switch): string =>
+  setting?.advice ?? setField(`compatibility.${name}: New`);
+
+/** The warning of a switch with its advice; `undefined` if the behaviour is new, or if the switch has no effect here. */
+export function switchWarning(config: Config, name: string, entry: Switch): string | undefined {
+  if (entry.warning === undefined || isNew(config, name, entry) || entry.matters?.(config) === false) return undefined;
+  return `${entry.warning}: ${adviceOf(name, entry)}${entry.before ? `. ${entry.before}` : ''}`;
+}
+
+/** The warnings by switch, apart from those at which the admin has chosen the old behaviour. None until the controller has recorded the defaults. */
+export function undecidedSwitches(config: Config): Readonly<Record<string, string>> {
+  if (config.status?.defaultsCreated !== true) return {};
+  return Object.fromEntries(
+    entries.flatMap(([name, entry]) => {
+      const warning = chosen(config, name, entry) === undefined ? switchWarning(config, name, entry) : undefined;
+      return warning === undefined ? [] : [[name, warning]];
+    }),
+  );
+}
+
+/** Sentences about the entries of `spec.compatibility` that have no effect. The schema accepts every name, so that a rollback needs no edit. */
+export function ignoredSwitches({ spec }: Pick<Config, 'spec'>): readonly string[] {
+  return Object.keys(spec.compatibility ?? {}).flatMap((name) => {
+    const entry = entries.find(([each]) => each === name)?.[1];
+    if (entry && !entry.setting) return [];
+    const fix = entry
+      ? `that switch has a setting of its own. For the new behaviour, ${adviceOf(name, entry)}`
+      : 'this release has no such switch. docs/reference/compatibility.md lists the names';
+    return `The entry ${JSON.stringify(name.slice(0, 63))} of spec.compatibility has no effect, because ${fix}.`;
+  });
+}

@@ -1,0 +1,79 @@
+// The switches between old and new behaviour.
+import assert from 'node:assert/strict';
+import packageFile from '../../../package.json' with { type: 'json' };
+import type { NetworkConfig } from '../../../src/api/index.ts';
+import { compatibilityView } from '../../../src/explain/features/compatibility.ts';
+import { isNew, isNewIn, type Switch, switches, switchWarning } from '../../../src/model/compatibility.ts';
+import { compareReleases } from '../../../src/model/releases.ts';
+
+const config = (spec: object, status: object = {}): NetworkConfig =>
+  ({ metadata: { name: 'default' }, spec, status }) as NetworkConfig;
+
+const newBehaviorsOf = (of: NetworkConfig) => Object.keys(switches).filter((name) => isNewIn(of, name));
+
+function warnings(spec: object, status: object): string {
+  const view = compatibilityView.status!;
+  return view.lines(view.read({ config: config(spec, status), all: () => [] })).join('\n');
+}
+
+describe('a switch without a field of its own', () => {
+  const later: Switch = { since: '0.10.0', old: 'Old.', new: 'New.', warning: 'a risk', before: 'Check first.' };
+
+  it('is new if the installation began with its release or a later one', () => {
+    const began = (firstRelease?: string) => isNew(config({}, { firstRelease }), 'later', later);
+    assert.deepEqual([undefined, '0.4.1', '0.9.9'].map(began), [false, false, false]);
+    assert.deepEqual(['0.10.0-rc.1', '0.10.0', '1.0.0'].map(began), [true, true, true]);
+  });
+
+  it('follows spec.compatibility in both directions', () => {
+    assert.equal(isNew(config({ compatibility: { later: 'New' } }), 'later', later), true);
+    assert.equal(isNew(config({ compatibility: { later: 'Old' } }, { firstRelease: '1.0.0' }), 'later', later), false);
+  });
+
+  it('warns with the way to switch, where it matters', () => {
+    assert.equal(
+      switchWarning(config({}), 'later', later),
+      'a risk: set spec.compatibility.later: New in NetworkConfig default. Check first.',
+    );
+    assert.equal(switchWarning(config({}), 'later', { ...later, matters: () => false }), undefined);
+  });
+});
+
+describe('the table of switches', () => {
+  const fresh = {
+    defaultsCreated: true,
+    firstRelease: packageFile.version,
+    policyEnforcement: 'Strict',
+    policyRanges: 'Exact',
+    misplacedPods: 'Evict',
+  };
+  const from030 = { defaultsCreated: true, policyEnforcement: 'Strict', misplacedPods: 'Report' };
+
+  it('names no release that is still to come, because new installations would not get that switch', () => {
+    for (const [name, { since }] of Object.entries(switches))
+      assert.ok(compareReleases(since, packageFile.version) <= 0, name);
+  });
+
+  it('reads the fields that earlier releases stored, and lets the spec win', () => {
+    assert.deepEqual(newBehaviorsOf(config({}, from030)), ['policyEnforcement']);
+    assert.deepEqual(newBehaviorsOf(config({ policyEnforcement: 'Legacy', misplacedPods: 'Evict' }, from030)), [
+      'misplacedPods',
+    ]);
+  });
+
+  it('warns an upgraded installation, and no new one', () => {
+    assert.match(warnings({}, from030), /set spec\.policyRanges: Exact.*\n.*set spec\.misplacedPods: Evict/);
+    assert.equal(warnings({}, fresh), '');
+    assert.equal(warnings({}, {}), '', 'the controller has not recorded the defaults yet');
+  });
+
+  it("does not warn about the admin's own choice, or about a feature that the role lacks", () => {
+    for (const spec of [{ policyRanges: 'Legacy', misplacedPods: 'Report' }, { role: 'Secondary' }])
+      assert.doesNotMatch(warnings(spec, from030), /policyRanges|misplacedPods/);
+  });
+
+  it('names entries of spec.compatibility that have no effect', () => {
+    assert.match(warnings({ compatibility: { typo: 'New' } }, fresh), /"typo".*no such switch/);
+    assert.match(warnings({ compatibility: { policyRanges: 'New' } }, fresh), /set spec\.policyRanges: Exact/);
+  });
+});

@@ -1,0 +1,41 @@
+/** The page about the support window, and about the switches of src/model/compatibility.ts. */
+import { adviceOf, switches } from '../../src/model/compatibility.ts';
+import { code, plain, table } from './markdown.ts';
+
+/** The table quotes commands as messages do. */
+const prose = (text: string): string =>
+  plain(text).replaceAll(/"([^"]+)"|spec\.[\w.]+(?:: \w+)?/g, (all, quoted) => code(quoted ?? all));
+
+export function compatibilityPage(): readonly string[] {
+  const rows = Object.entries(switches).map(([name, entry]) => {
+    const advice = adviceOf(name, entry).replace(/^./, (first) => first.toUpperCase());
+    const steps = [`${advice}.`, entry.before ?? []].flat().join(' ');
+    return [code(name), entry.since, ...[entry.old, entry.new, steps].map(prose)];
+  });
+  return [
+    '# Compatibility',
+    'Manifests, programs and command lines that work with one release of Subnetes keep working with later releases. What a release has stored in Kubernetes, in OVN or on the nodes opens in every later release. The support window limits neither promise.',
+    '## Support window',
+    table(
+      ['part', 'supported'],
+      [
+        ['Subnetes', 'Fixes go into the newest release only.'],
+        ['Kubernetes', '[The tested versions](../install/requirements.md).'],
+        [
+          'the bundled OVN',
+          'The version that a new installation gets, today 26.03. Only that version gets our patches and new features.',
+        ],
+        [
+          'any other OVN, from 23.03 on',
+          'What works on it today keeps working. It has [known faults](../../SECURITY.md), which Subnetes does not fix.',
+        ],
+      ],
+    ),
+    'A feature that is added after 0.4.1 may require the bundled OVN. On another OVN, Subnetes then refuses the objects that use the feature, and their conditions give that reason.',
+    '## Old and new behaviour',
+    'Where a new default could stop traffic that flows today, only new installations get it. An upgraded installation keeps the old behaviour until you switch, and `subnetes status` warns about what is at risk.',
+    table(['switch', 'new since', 'old behaviour', 'new behaviour', 'to switch'], rows),
+    'To keep an old behaviour without the warning, write it into the NetworkConfig: `Old` in `spec.compatibility`, `policyRanges: Legacy` or `misplacedPods: Report`. The warnings about `policyEnforcement` and OVN stay.',
+    "The NetworkConfig's status records how the installation began, for example in `status.firstRelease`. A NetworkConfig that you create again, or restore without its status, therefore counts as a new installation. Write your choices into its spec to keep them.",
+  ];
+}
