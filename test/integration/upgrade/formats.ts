@@ -88,6 +88,7 @@ export const formats: readonly Format[] = [
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
     },
   },
+  { number: 5, installation: '2003c553-25ab-4aa1-bb4c-b72a0ac537b0', moreObjects: [], changes: {} },
 ];
 
 const fileOf = ({ number }: Format, name: string): URL => new URL(`format-${number}/${name}`, import.meta.url);
