@@ -1,8 +1,8 @@
-// Generated from the API of Kubernetes v1.36.3 by tools/kubernetes/shapes.ts: do not edit.
+// Generated from the API of Kubernetes v1.37.3 by tools/kubernetes/shapes.ts: do not edit.
 import type { Shape } from '../../../generate/shape.ts';
 
 /** The release of Kubernetes whose fields these are. */
-export const kubernetesRelease = '1.36';
+export const kubernetesRelease = '1.37';
 
 const Time: Shape = { type: 'string' };
 const FieldsV1: Shape = {};
@@ -89,6 +89,13 @@ const NodeConfigSource: Shape = {
     configMap: ConfigMapNodeConfigSource,
   },
 };
+const NodePodPreemptionPolicy: Shape = {
+  title: 'NodePodPreemptionPolicy',
+  type: 'object',
+  properties: {
+    disableResizePreemption: { type: 'array', items: { type: 'string' }, keys: [], zero: 'omitted' },
+  },
+};
 const Taint: Shape = {
   title: 'Taint',
   type: 'object',
@@ -107,6 +114,7 @@ const NodeSpec: Shape = {
     externalID: { type: 'string', zero: 'omitted' },
     podCIDR: { type: 'string', zero: 'omitted' },
     podCIDRs: { type: 'array', items: { type: 'string' }, keys: [], mergeKey: '', zero: 'omitted' },
+    podPreemptionPolicy: NodePodPreemptionPolicy,
     providerID: { type: 'string', zero: 'omitted' },
     taints: { type: 'array', items: Taint, zero: 'omitted' },
     unschedulable: { type: 'boolean', zero: 'omitted' },
@@ -348,6 +356,7 @@ const HTTPGetAction: Shape = {
     httpHeaders: { type: 'array', items: HTTPHeader, zero: 'omitted' },
     path: { type: 'string', zero: 'omitted' },
     port: { ...IntOrString, zero: 'filled' },
+    protocol: { type: 'string' },
     scheme: { type: 'string', zero: 'omitted' },
   },
 };
@@ -389,6 +398,7 @@ const GRPCAction: Shape = {
   title: 'GRPCAction',
   type: 'object',
   properties: {
+    mode: { type: 'string' },
     port: { type: 'integer', format: 'int32', zero: 'filled' },
     service: { type: 'string' },
   },
@@ -535,6 +545,7 @@ const VolumeMount: Shape = {
   title: 'VolumeMount',
   type: 'object',
   properties: {
+    bindMountOptions: { type: 'array', items: { type: 'string' }, keys: [], zero: 'omitted' },
     mountPath: { type: 'string', zero: 'filled' },
     mountPropagation: { type: 'string' },
     name: { type: 'string', zero: 'filled' },
@@ -622,6 +633,15 @@ const EphemeralContainer: Shape = {
     volumeDevices: { type: 'array', items: VolumeDevice, keys: ['devicePath'], mergeKey: 'devicePath', zero: 'omitted' },
     volumeMounts: { type: 'array', items: VolumeMount, keys: ['mountPath'], mergeKey: 'mountPath', zero: 'omitted' },
     workingDir: { type: 'string', zero: 'omitted' },
+  },
+};
+const EvictionResponder: Shape = {
+  title: 'EvictionResponder',
+  type: 'object',
+  atomic: true,
+  properties: {
+    name: { type: 'string', zero: 'filled' },
+    priority: { type: 'integer', format: 'int32' },
   },
 };
 const HostAlias: Shape = {
@@ -789,6 +809,7 @@ const KeyToPath: Shape = {
     key: { type: 'string', zero: 'filled' },
     mode: { type: 'integer', format: 'int32' },
     path: { type: 'string', zero: 'filled' },
+    user: { type: 'integer', format: 'int64' },
   },
 };
 const ConfigMapVolumeSource: Shape = {
@@ -796,6 +817,7 @@ const ConfigMapVolumeSource: Shape = {
   type: 'object',
   properties: {
     defaultMode: { type: 'integer', format: 'int32' },
+    defaultUser: { type: 'integer', format: 'int64' },
     items: { type: 'array', items: KeyToPath, zero: 'omitted' },
     name: { type: 'string', zero: 'omitted' },
     optional: { type: 'boolean' },
@@ -820,6 +842,7 @@ const DownwardAPIVolumeFile: Shape = {
     mode: { type: 'integer', format: 'int32' },
     path: { type: 'string', zero: 'filled' },
     resourceFieldRef: ResourceFieldSelector,
+    user: { type: 'integer', format: 'int64' },
   },
 };
 const DownwardAPIVolumeSource: Shape = {
@@ -827,6 +850,7 @@ const DownwardAPIVolumeSource: Shape = {
   type: 'object',
   properties: {
     defaultMode: { type: 'integer', format: 'int32' },
+    defaultUser: { type: 'integer', format: 'int64' },
     items: { type: 'array', items: DownwardAPIVolumeFile, zero: 'omitted' },
   },
 };
@@ -835,6 +859,7 @@ const EmptyDirVolumeSource: Shape = {
   type: 'object',
   properties: {
     medium: { type: 'string', zero: 'omitted' },
+    mode: { type: 'integer', format: 'int32' },
     sizeLimit: Quantity,
   },
 };
@@ -1030,6 +1055,7 @@ const ClusterTrustBundleProjection: Shape = {
     optional: { type: 'boolean' },
     path: { type: 'string', zero: 'filled' },
     signerName: { type: 'string' },
+    user: { type: 'integer', format: 'int64' },
   },
 };
 const ConfigMapProjection: Shape = {
@@ -1058,6 +1084,7 @@ const PodCertificateProjection: Shape = {
     keyType: { type: 'string', zero: 'omitted' },
     maxExpirationSeconds: { type: 'integer', format: 'int32' },
     signerName: { type: 'string', zero: 'omitted' },
+    user: { type: 'integer', format: 'int64' },
     userAnnotations: { type: 'object', additionalProperties: { type: 'string' }, zero: 'omitted' },
   },
 };
@@ -1077,6 +1104,7 @@ const ServiceAccountTokenProjection: Shape = {
     audience: { type: 'string', zero: 'omitted' },
     expirationSeconds: { type: 'integer', format: 'int64' },
     path: { type: 'string', zero: 'filled' },
+    user: { type: 'integer', format: 'int64' },
   },
 };
 const VolumeProjection: Shape = {
@@ -1096,6 +1124,7 @@ const ProjectedVolumeSource: Shape = {
   type: 'object',
   properties: {
     defaultMode: { type: 'integer', format: 'int32' },
+    defaultUser: { type: 'integer', format: 'int64' },
     sources: { type: 'array', items: VolumeProjection, zero: 'omitted' },
   },
 };
@@ -1146,6 +1175,7 @@ const SecretVolumeSource: Shape = {
   type: 'object',
   properties: {
     defaultMode: { type: 'integer', format: 'int32' },
+    defaultUser: { type: 'integer', format: 'int64' },
     items: { type: 'array', items: KeyToPath, zero: 'omitted' },
     optional: { type: 'boolean' },
     secretName: { type: 'string', zero: 'omitted' },
@@ -1221,6 +1251,7 @@ const PodSpec: Shape = {
     dnsPolicy: { type: 'string', zero: 'omitted' },
     enableServiceLinks: { type: 'boolean' },
     ephemeralContainers: { type: 'array', items: EphemeralContainer, keys: ['name'], mergeKey: 'name', zero: 'omitted' },
+    evictionResponders: { type: 'array', items: EvictionResponder, keys: ['name'], mergeKey: 'name', zero: 'omitted' },
     hostAliases: { type: 'array', items: HostAlias, keys: ['ip'], mergeKey: 'ip', zero: 'omitted' },
     hostIPC: { type: 'boolean', zero: 'omitted' },
     hostNetwork: { type: 'boolean', zero: 'omitted' },
@@ -1542,6 +1573,80 @@ const PodFailurePolicy: Shape = {
     rules: { type: 'array', items: PodFailurePolicyRule, zero: 'omitted' },
   },
 };
+const WorkloadPodGroupAllDisruptionMode: Shape = {
+  title: 'WorkloadPodGroupAllDisruptionMode',
+  type: 'object',
+  properties: {
+  },
+};
+const WorkloadPodGroupSingleDisruptionMode: Shape = {
+  title: 'WorkloadPodGroupSingleDisruptionMode',
+  type: 'object',
+  properties: {
+  },
+};
+const WorkloadPodGroupDisruptionMode: Shape = {
+  title: 'WorkloadPodGroupDisruptionMode',
+  type: 'object',
+  properties: {
+    all: WorkloadPodGroupAllDisruptionMode,
+    single: WorkloadPodGroupSingleDisruptionMode,
+  },
+};
+const WorkloadPodGroupResourceClaim: Shape = {
+  title: 'WorkloadPodGroupResourceClaim',
+  type: 'object',
+  properties: {
+    name: { type: 'string' },
+    resourceClaimName: { type: 'string' },
+    resourceClaimTemplateName: { type: 'string' },
+  },
+};
+const TopologyConstraint: Shape = {
+  title: 'TopologyConstraint',
+  type: 'object',
+  properties: {
+    key: { type: 'string' },
+  },
+};
+const WorkloadPodGroupSchedulingConstraints: Shape = {
+  title: 'WorkloadPodGroupSchedulingConstraints',
+  type: 'object',
+  properties: {
+    topology: { type: 'array', items: TopologyConstraint },
+  },
+};
+const WorkloadPodGroupBasicSchedulingPolicy: Shape = {
+  title: 'WorkloadPodGroupBasicSchedulingPolicy',
+  type: 'object',
+  properties: {
+  },
+};
+const WorkloadPodGroupGangSchedulingPolicy: Shape = {
+  title: 'WorkloadPodGroupGangSchedulingPolicy',
+  type: 'object',
+  properties: {
+    minCount: { type: 'integer', format: 'int32' },
+  },
+};
+const WorkloadPodGroupSchedulingPolicy: Shape = {
+  title: 'WorkloadPodGroupSchedulingPolicy',
+  type: 'object',
+  properties: {
+    basic: WorkloadPodGroupBasicSchedulingPolicy,
+    gang: WorkloadPodGroupGangSchedulingPolicy,
+  },
+};
+const JobSchedulingConfiguration: Shape = {
+  title: 'JobSchedulingConfiguration',
+  type: 'object',
+  properties: {
+    disruptionMode: WorkloadPodGroupDisruptionMode,
+    resourceClaims: { type: 'array', items: WorkloadPodGroupResourceClaim, keys: ['name'], mergeKey: 'name', zero: 'omitted' },
+    schedulingConstraints: WorkloadPodGroupSchedulingConstraints,
+    schedulingPolicy: WorkloadPodGroupSchedulingPolicy,
+  },
+};
 const SuccessPolicyRule: Shape = {
   title: 'SuccessPolicyRule',
   type: 'object',
@@ -1572,6 +1677,7 @@ const JobSpec: Shape = {
     parallelism: { type: 'integer', format: 'int32' },
     podFailurePolicy: PodFailurePolicy,
     podReplacementPolicy: { type: 'string' },
+    scheduling: JobSchedulingConfiguration,
     selector: LabelSelector,
     successPolicy: SuccessPolicy,
     suspend: { type: 'boolean' },
