@@ -3,11 +3,13 @@
  * Kubernetes pass through this file, so it checks the fence of law 8.
  */
 
+import { buffer } from 'node:stream/consumers';
 import { Backoff } from '../backoff.ts';
+import { type Log, silentLog } from '../log.ts';
 import { pods } from './built-in.ts';
 import type { KubeConnection } from './connection.ts';
 import { otherVersion } from './discovery.ts';
-import { errorFromStatus, KubeError, type Status } from './errors.ts';
+import { errorFromAnswer, errorFromStatus, KubeError, type Status } from './errors.ts';
 import type { HttpRequest, HttpResponse, HttpTransport, TransportOptions } from './http.ts';
 import { parseLean } from './lean-json.ts';
 import { LineSplitter } from './line-splitter.ts';
@@ -23,7 +25,9 @@ import {
   resourcePath,
 } from './resource.ts';
 import { retryDelayMs } from './retries.ts';
+import { ServerWarnings } from './server-warnings.ts';
 import { Transport } from './transport.ts';
+import type { WatchState } from './watch-state.ts';
 
 /** One finished attempt of a call, for metrics. */
 export interface CallObservation {
@@ -47,6 +51,8 @@ export interface KubeClientOptions extends TransportOptions {
   readonly fence?: () => boolean;
   /** Called after each attempt; must not throw. */
   readonly observe?: (call: CallObservation) => void;
+  /** Gets the server's warnings. */
+  readonly log?: Log;
 }
 
 /** Settings of one call. */
@@ -127,6 +133,9 @@ const EXECUTION_MS = 60_000;
 
 /** Talks to one API server over kept-alive connections. */
 export class KubeClient {
+  /** The watches of the reflectors that run on this client. */
+  readonly watches = new Set<WatchState>();
+  readonly #warnings: ServerWarnings;
   readonly #transport: HttpTransport;
   readonly #options: KubeClientOptions;
   /** The resources that the server was found to serve in another version, each with that version. */
@@ -139,6 +148,7 @@ export class KubeClient {
   constructor(connection: KubeConnection, options: KubeClientOptions = {}) {
     this.#transport = connection.transport?.(options) ?? new Transport(connection, options);
     this.#options = options;
+    this.#warnings = new ServerWarnings(options.log ?? silentLog);
   }
 
   /** Connections made so far. */
@@ -313,29 +323,26 @@ export class KubeClient {
     try {
       stream = await open(false);
       if (stream.status === 401) {
-        await drain(stream.chunks);
+        await buffer(stream.chunks);
         stream = await open(true);
       }
       status = stream.status;
     } finally {
       this.#observe({ verb: 'watch', resource: type.plural, status, seconds: (performance.now() - started) / 1000 });
     }
-    if (status !== 200) {
-      throw errorFromStatus(what, status, parseStatus(await drain(stream.chunks)), stream.retryAfterSeconds);
-    }
+    this.#warnings.note(what, stream.warning);
+    if (status !== 200) throw errorFromAnswer(what, { ...stream, body: await buffer(stream.chunks) });
     options.onOpen?.();
     const splitter = new LineSplitter();
     for await (const chunk of stream.chunks) {
       const events: WatchEvent<T>[] = [];
-      for (const line of splitter.push(chunk)) {
-        const event = parseEvent<T>(what, line, options.lean ? parseLean : JSON.parse);
-        if (event.type === 'ERROR') {
-          // What came before in this chunk still counts.
-          if (events.length > 0) yield events;
-          const refusal = event.object as unknown as Status;
-          throw errorFromStatus(what, refusal.code ?? 500, refusal);
-        }
-        events.push(event as WatchEvent<T>);
+      try {
+        for (const line of linesOf(what, splitter, chunk))
+          events.push(parseEvent<T>(what, line, options.lean ? parseLean : JSON.parse));
+      } catch (error) {
+        // What came before in this chunk still counts.
+        if (events.length > 0) yield events;
+        throw error;
       }
       if (events.length > 0) yield events;
     }
@@ -388,6 +395,7 @@ export class KubeClient {
           deadlineMs: Math.max(1, ends - started),
         });
         status = response.status;
+        this.#warnings.note(`${verb} ${type.plural}`, response.warning);
         return readBody(`${verb} ${type.plural}`, response);
       } catch (error) {
         if (write && !(error instanceof KubeError && error.executed === 'no')) this.#unansweredAt = performance.now();
@@ -420,7 +428,7 @@ export class KubeClient {
 
 function readBody(what: string, response: HttpResponse): unknown {
   const { status, body } = response;
-  if (status < 200 || status > 299) throw errorFromStatus(what, status, parseStatus(body), response.retryAfterSeconds);
+  if (status < 200 || status > 299) throw errorFromAnswer(what, response);
   try {
     return JSON.parse(body.toString('utf8'));
   } catch (error) {
@@ -428,25 +436,19 @@ function readBody(what: string, response: HttpResponse): unknown {
   }
 }
 
-/** A body that may be a Status, or the plain text that the server's outer handlers (rate limit, shutdown) write. */
-function parseStatus(body: Buffer): Status | string {
-  const text = body.toString('utf8');
+function linesOf(what: string, splitter: LineSplitter, chunk: Buffer): readonly string[] {
   try {
-    const parsed = JSON.parse(text) as Status;
-    return typeof parsed === 'object' && parsed !== null && parsed.kind === 'Status' ? parsed : text;
-  } catch {
-    return text;
+    return splitter.push(chunk);
+  } catch (error) {
+    throw badResponse(what, (error as RangeError).message);
   }
 }
 
 const eventTypes: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR']);
 
-function parseEvent<T extends KubeObject>(
-  what: string,
-  line: string,
-  parse: (text: string) => unknown,
-): WatchEvent<T> | { readonly type: 'ERROR'; readonly object: T } {
-  let event: WatchEvent<T> | { readonly type: 'ERROR'; readonly object: T };
+/** @throws KubeError if the line is no event, or an `ERROR` event */
+function parseEvent<T extends KubeObject>(what: string, line: string, parse: (text: string) => unknown): WatchEvent<T> {
+  let event: WatchEvent<T> | { readonly type: 'ERROR'; readonly object: Status };
   try {
     event = parse(line) as typeof event;
   } catch (error) {
@@ -455,7 +457,8 @@ function parseEvent<T extends KubeObject>(
   if (!eventTypes.has(event?.type) || typeof event.object !== 'object' || event.object === null) {
     throw badResponse(what, 'an event without type or object');
   }
-  if (event.type !== 'ERROR' && typeof event.object.metadata?.resourceVersion !== 'string') {
+  if (event.type === 'ERROR') throw errorFromStatus(what, event.object.code ?? 500, event.object);
+  if (typeof event.object.metadata?.resourceVersion !== 'string') {
     throw badResponse(what, `a ${event.type} event without metadata.resourceVersion`);
   }
   return event;
@@ -463,12 +466,6 @@ function parseEvent<T extends KubeObject>(
 
 function badResponse(what: string, detail: string): KubeError {
   return new KubeError(`${what}: ${detail}`, { reason: 'BadResponse', executed: 'unknown' });
-}
-
-async function drain(chunks: AsyncIterable<Buffer>): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  for await (const chunk of chunks) parts.push(chunk);
-  return Buffer.concat(parts);
 }
 
 function query(parameters: Readonly<Record<string, string | number | undefined>>): string {

@@ -2,6 +2,7 @@
  * The error of every failed call to the API server. It says whether the request may have been
  * executed: the one fact that decides whether a write may be tried again.
  */
+import type { HttpResponse } from './http.ts';
 
 /** One entry of `Status.details.causes`: which field the server complains about. */
 export interface StatusCause {
@@ -104,6 +105,22 @@ export function errorFromStatus(
     retryAfterSeconds: retryAfterSeconds ?? parsed.details?.retryAfterSeconds,
     executed,
   });
+}
+
+/** Creates the error for an answer whose status is no success. */
+export function errorFromAnswer(what: string, { status, body, retryAfterSeconds }: HttpResponse): KubeError {
+  return errorFromStatus(what, status, parseStatus(body), retryAfterSeconds);
+}
+
+/** A body that may be a Status, or the plain text that the server's outer handlers (rate limit, shutdown) write. */
+function parseStatus(body: Buffer): Status | string {
+  const text = body.toString('utf8');
+  try {
+    const parsed = JSON.parse(text) as Status;
+    return typeof parsed === 'object' && parsed !== null && parsed.kind === 'Status' ? parsed : text;
+  } catch {
+    return text;
+  }
 }
 
 function defaultReason(status: number): string {

@@ -47,18 +47,22 @@ export interface HttpRequest {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A complete answer, decompressed. */
-export interface HttpResponse {
+/** The status and the headers of an answer. */
+export interface HttpHead {
   readonly status: number;
-  readonly body: Buffer;
   /** `Retry-After` in seconds, when sent. */
   readonly retryAfterSeconds: number | undefined;
+  /** The `Warning` headers, joined by commas. */
+  readonly warning?: string | undefined;
 }
 
-/** A body that is still coming. Iterating it throws when the connection breaks or the signal is aborted. */
-export interface HttpStream {
-  readonly status: number;
-  readonly retryAfterSeconds: number | undefined;
+/** A complete answer, decompressed. */
+export interface HttpResponse extends HttpHead {
+  readonly body: Buffer;
+}
+
+/** A body that is still coming, decompressed. Iterating it throws when the connection breaks or the signal is aborted. */
+export interface HttpStream extends HttpHead {
   readonly chunks: AsyncIterable<Buffer>;
 }
 

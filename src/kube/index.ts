@@ -42,3 +42,4 @@ export {
   resourcePath,
 } from './resource.ts';
 export { tokenFile } from './token-file.ts';
+export { type BrokenWatch, longestBroken, TOLERATED_MS, type WatchState } from './watch-state.ts';

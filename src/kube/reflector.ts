@@ -22,15 +22,16 @@ import type { ReflectorOptions } from './reflector-options.ts';
 import { compareVersions, type KubeList, type KubeObject, type ResourceType } from './resource.ts';
 import { withSharedParts } from './shared-parts.ts';
 import { VersionWaiters } from './version-waiters.ts';
-import { SessionEnded, Silence, watchEnd } from './watch-end.ts';
+import { EarlyEnd, SessionEnded, Silence, watchEnd } from './watch-end.ts';
+import { HEALTHY_MS, WatchState } from './watch-state.ts';
 
 export type { ReflectorOptions };
 
 /** Milliseconds of silence after which a WatchList is replaced by list and watch. */
 const INITIAL_SILENCE_MS = 20_000;
 
-/** Milliseconds after which a watch counts as a success: the next is opened at once, and the back-off starts again. */
-const HEALTHY_MS = 10_000;
+/** After so many WatchLists in a row have failed at a server that answers, the next list is a plain one. */
+const WATCH_LIST_ATTEMPTS = 2;
 
 /** Milliseconds without contact after which the server may have been restored from a backup. A restore takes longer. */
 const RESTORE_MS = 2_000;
@@ -50,7 +51,10 @@ export class Reflector<T extends KubeObject> {
   readonly #log: Log;
   readonly #copy: ObjectCopy<T>;
   readonly #waiters = new VersionWaiters();
+  readonly #state: WatchState;
   #watchList: boolean;
+  /** WatchLists that have failed since the last complete list. */
+  #failedWatchLists = 0;
   /** Everything up to this version is in the copy. */
   #version: string | undefined;
   /** The version of the last change that a list, an event or an answer has shown. Bookmarks don't count. */
@@ -66,7 +70,6 @@ export class Reflector<T extends KubeObject> {
   #unknown = false;
   /** Ends the pause before the next session. */
   #hurry = new AbortController();
-  #lastError: unknown;
   #stopped: AbortController | undefined;
   #session: AbortController | undefined;
   #running: Promise<void> | undefined;
@@ -76,6 +79,7 @@ export class Reflector<T extends KubeObject> {
     this.#client = client;
     this.type = type;
     this.#options = options;
+    this.#state = new WatchState(type.plural);
     this.#watchList = options.listOnly !== true;
     this.#log = options.log ?? silentLog;
     this.#copy = new ObjectCopy<T>({
@@ -110,7 +114,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Why the server can't be watched right now; undefined while it can. For readiness and conditions. */
   get lastError(): unknown {
-    return this.#lastError;
+    return this.#state.error;
   }
 
   /** One object by its key (`namespace/name`, or `name`). */
@@ -138,6 +142,7 @@ export class Reflector<T extends KubeObject> {
   start(): void {
     if (this.#running !== undefined) return;
     this.#stopped = new AbortController();
+    this.#client.watches.add(this.#state);
     this.#running = this.#run(this.#stopped.signal);
   }
 
@@ -253,7 +258,7 @@ export class Reflector<T extends KubeObject> {
       let atLeastMs = 0;
       let wanted = false;
       let lost = true;
-      const watchList = this.#watchList;
+      const watchList = this.#usesWatchList;
       try {
         await this.#follow(session).catch((error: unknown) => {
           if (!this.#isUnknownKind(error)) throw error;
@@ -264,11 +269,12 @@ export class Reflector<T extends KubeObject> {
         if (!wanted && !stopped.aborted) atLeastMs = this.#judge(error);
         lost = !wanted && !(error instanceof KubeError && error.gone);
       } finally {
+        this.#state.ended();
         stopped.removeEventListener('abort', onStop);
         session.abort(new SessionEnded('over'));
       }
       if (lost && !this.#unknown) this.#lostAt ??= now();
-      if (wanted || watchList !== this.#watchList) continue; // the next one is of another sort: no reason to wait
+      if (wanted || (watchList && !this.#usesWatchList)) continue; // the next one is of another sort: no reason to wait
       // Only a watch that lived for a while is followed by the next one at once: a server that ends each watch as soon as
       // it has begun must not be asked without end.
       const healthy = performance.now() - began >= HEALTHY_MS;
@@ -277,7 +283,13 @@ export class Reflector<T extends KubeObject> {
       if (atLeastMs > 0) await pause(atLeastMs, stopped).catch(() => {});
       if (restMs > 0) await pause(restMs, anySignal(stopped, this.#hurry.signal)).catch(() => {});
     }
+    this.#client.watches.delete(this.#state);
     this.#waiters.rejectAll(stopped.reason);
+  }
+
+  /** Whether the next list, if one is needed, is a WatchList. */
+  get #usesWatchList(): boolean {
+    return this.#watchList && this.#failedWatchLists < WATCH_LIST_ATTEMPTS;
   }
 
   /** One session: a list if one is needed, then the watch until it ends. */
@@ -285,7 +297,7 @@ export class Reflector<T extends KubeObject> {
     const { signal } = session;
     const { namespace, fieldSelector, labelSelector } = this.#options;
     if (!this.#incomplete) await this.#checkHistory(signal);
-    if (this.#incomplete && !this.#watchList) await this.#list(signal);
+    if (this.#incomplete && !this.#usesWatchList) await this.#list(signal);
     /** Whether the list is still under way. */
     let listing = this.#incomplete;
     if (listing) this.#beginList();
@@ -302,7 +314,7 @@ export class Reflector<T extends KubeObject> {
       // Spread over five minutes, so that the watches of many processes do not all end at once.
       timeoutSeconds: 300 + Math.floor(Math.random() * 300),
       onOpen: () => {
-        this.#lastError = undefined;
+        this.#state.opened();
         if (!listing) this.#lostAt = undefined;
       },
     });
@@ -320,6 +332,7 @@ export class Reflector<T extends KubeObject> {
         }
       }
       signal.throwIfAborted();
+      if (listing || !this.#state.isProven) throw new EarlyEnd(`watch ${this.type.plural}: the server ended it early`);
     } finally {
       clearTimeout(timer);
     }
@@ -395,6 +408,7 @@ export class Reflector<T extends KubeObject> {
     if (event.type === 'DELETED') this.#copy.remove(event.object);
     else if (event.type !== 'BOOKMARK') this.#copy.put(event.object);
     if (event.type !== 'BOOKMARK') this.#noteChange(version);
+    this.#state.delivered();
     this.#advance(version);
   }
 
@@ -412,7 +426,7 @@ export class Reflector<T extends KubeObject> {
     this.#incomplete = false;
     this.#unknown = false;
     this.#complete = true;
-    this.#lastError = undefined;
+    this.#failedWatchLists = 0;
     this.#guarded(() => this.#options.onResync?.(wasDoubtful));
     this.#noteChange(version);
     this.#advance(version);
@@ -429,7 +443,7 @@ export class Reflector<T extends KubeObject> {
 
   /** Empties the copy, because the server does not know the kind. */
   #endOfKind(): void {
-    this.#lastError = undefined;
+    this.#state.clear();
     this.#incomplete = true;
     this.#lostAt = undefined;
     this.#doubted = undefined;
@@ -473,8 +487,11 @@ export class Reflector<T extends KubeObject> {
 
   /** Learns from the error that ended a session. Returns the milliseconds that the server wants us to wait. */
   #judge(error: unknown): number {
-    this.#lastError = error instanceof Silence ? undefined : error;
-    const { relist, noWatchList, message, isWarning } = watchEnd(error, this.#incomplete && this.#watchList);
+    const isRoutine = error instanceof Silence || (error instanceof KubeError && error.gone);
+    this.#state.ended(isRoutine ? undefined : error);
+    const listing = this.#incomplete && this.#usesWatchList;
+    const { relist, noWatchList, isAway, message, isWarning } = watchEnd(error, listing);
+    if (listing && !isAway) this.#failedWatchLists++;
     if (relist) this.#incomplete = true;
     if (noWatchList) this.#watchList = false;
     const fields = { resource: this.type.plural, error: error instanceof Error ? error.message : String(error) };

@@ -6,13 +6,18 @@ import { type ClientRequest, Agent as HttpAgent, type IncomingMessage, request a
 import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
 import type { Socket } from 'node:net';
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
-import { promisify } from 'node:util';
-import { gunzip } from 'node:zlib';
 import type { KubeConnection } from './connection.ts';
+import { EncodingError, unpacked, unpackedChunks } from './content-encoding.ts';
 import { KubeError } from './errors.ts';
-import type { HttpRequest, HttpResponse, HttpStream, HttpTransport, RequestHeaders, TransportOptions } from './http.ts';
-
-const gunzipAsync = promisify(gunzip);
+import type {
+  HttpHead,
+  HttpRequest,
+  HttpResponse,
+  HttpStream,
+  HttpTransport,
+  RequestHeaders,
+  TransportOptions,
+} from './http.ts';
 
 /** The server drops idle connections after 90 s (kube-apiserver's IdleTimeout); we drop them earlier, so that a request never meets a closing one. */
 const IDLE_MS = 60_000;
@@ -87,14 +92,12 @@ export class Transport implements HttpTransport {
 
   /** Sends a request and reads the whole answer. @throws KubeError without status when no complete answer came */
   async send(request: HttpRequest): Promise<HttpResponse> {
-    const exchange = await this.#begin(request, () => this.#calls);
+    const exchange = await this.#begin(request, () => this.#calls, 'gzip');
     try {
       const response = await exchange.response;
       const parts: Buffer[] = [];
       for await (const chunk of response) parts.push(chunk as Buffer);
-      const raw = Buffer.concat(parts);
-      const body = response.headers['content-encoding'] === 'gzip' ? await gunzipAsync(raw) : raw;
-      return { status: response.statusCode ?? 0, body, retryAfterSeconds: retryAfter(response) };
+      return { ...headOf(response), body: await unpacked(Buffer.concat(parts), response.headers['content-encoding']) };
     } catch (error) {
       throw exchange.explain(error);
     } finally {
@@ -107,7 +110,8 @@ export class Transport implements HttpTransport {
    * signal alone ends the stream. Leaving the iteration closes the connection.
    */
   async open(request: HttpRequest): Promise<HttpStream> {
-    const exchange = await this.#begin(request, () => this.#streams);
+    // Kubernetes 1.37 would compress each later event of a WatchList by itself, once for each agent. That saves little and costs both sides.
+    const exchange = await this.#begin(request, () => this.#streams, 'identity');
     let response: IncomingMessage;
     try {
       response = await exchange.response;
@@ -121,14 +125,14 @@ export class Transport implements HttpTransport {
     response.socket.setKeepAlive(true, PROBE_MS);
     const chunks = async function* (): AsyncGenerator<Buffer> {
       try {
-        for await (const chunk of response) yield chunk as Buffer;
+        yield* unpackedChunks(response, response.headers['content-encoding']);
       } catch (error) {
         throw exchange.explain(error);
       } finally {
         exchange.end();
       }
     };
-    return { status: response.statusCode ?? 0, retryAfterSeconds: retryAfter(response), chunks: chunks() };
+    return { ...headOf(response), chunks: chunks() };
   }
 
   /** What a client of another protocol, such as WebSocket, needs to reach a path with the same certificates, proxy and token. */
@@ -148,13 +152,13 @@ export class Transport implements HttpTransport {
     for (const pool of [this.#calls, this.#streams, ...this.#former]) pool.destroy();
   }
 
-  async #begin(request: HttpRequest, pool: () => HttpAgent): Promise<Exchange> {
+  async #begin(request: HttpRequest, pool: () => HttpAgent, encoding: 'gzip' | 'identity'): Promise<Exchange> {
     request.signal?.throwIfAborted();
     const started = performance.now();
     await this.#reload();
     const headers: Record<string, string | string[] | number> = {
       accept: request.accept ?? 'application/json',
-      'accept-encoding': 'gzip',
+      'accept-encoding': encoding,
       'user-agent': this.#connection.userAgent ?? 'subnetes',
       ...this.#connection.headers,
     };
@@ -261,8 +265,9 @@ class Exchange {
   explain(error: unknown): unknown {
     if (this.#verdict !== undefined) return this.#verdict;
     const text = error instanceof Error ? error.message || (error as NodeJS.ErrnoException).code : String(error);
+    const lost = this.#sent ? 'ConnectionLost' : 'Unreachable';
     return new KubeError(`${this.#request.method} ${this.#request.path}: ${text}`, {
-      reason: this.#sent ? 'ConnectionLost' : 'Unreachable',
+      reason: error instanceof EncodingError ? 'BadResponse' : lost,
       executed: this.#sent ? 'unknown' : 'no',
       cause: error,
     });
@@ -292,9 +297,10 @@ function parsed(texts: SecureContextOptions): SecureContextOptions & { readonly 
   }
 }
 
-function retryAfter(response: IncomingMessage): number | undefined {
-  const seconds = Number(response.headers['retry-after']);
-  return Number.isFinite(seconds) && seconds >= 0 ? seconds : undefined;
+function headOf({ statusCode = 0, headers }: IncomingMessage): HttpHead {
+  const seconds = Number(headers['retry-after']);
+  const retryAfterSeconds = Number.isFinite(seconds) && seconds >= 0 ? seconds : undefined;
+  return { status: statusCode, retryAfterSeconds, warning: headers.warning };
 }
 
 function isLoopback(url: URL): boolean {

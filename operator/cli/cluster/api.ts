@@ -1,7 +1,8 @@
 /** What the command line asks of the API server beside the typed calls of `src/kube`: server-side apply, and paths that are no resource. */
 
+import { buffer } from 'node:stream/consumers';
 import { kinds } from '../../../src/api/generated/kinds.ts';
-import { errorFromStatus } from '../../../src/kube/errors.ts';
+import { errorFromAnswer } from '../../../src/kube/errors.ts';
 import {
   type DeleteOptions,
   KubeClient,
@@ -51,6 +52,11 @@ export class Api {
     return JSON.parse(await this.#retrying(() => this.#send('GET', path))) as T;
   }
 
+  /** The version of the API server, as `v1.36.3`. @throws KubeError */
+  async version(): Promise<string> {
+    return (await this.read<{ readonly gitVersion: string }>('/version')).gitVersion;
+  }
+
   /** The address and the credentials for a WebSocket to a path. */
   accessTo(path: string): ReturnType<Transport['accessTo']> {
     return this.#transport.accessTo(path);
@@ -64,12 +70,12 @@ export class Api {
   /** The same, line by line while it runs, until the container ends or the signal aborts. */
   async *follow(namespace: string, pod: string, signal: AbortSignal): AsyncGenerator<string> {
     const path = `/api/v1/namespaces/${namespace}/pods/${pod}/log?follow=true`;
-    const { status, chunks } = await this.#transport.open({ method: 'GET', path, deadlineMs: 30_000, signal });
+    const stream = await this.#transport.open({ method: 'GET', path, deadlineMs: 30_000, signal });
+    if (stream.status >= 300) throw errorFromAnswer(`GET ${path}`, { ...stream, body: await buffer(stream.chunks) });
     let rest = '';
-    for await (const chunk of chunks) {
+    for await (const chunk of stream.chunks) {
       const lines = (rest + chunk.toString('utf8')).split('\n');
       rest = lines.pop() ?? '';
-      if (status >= 300) throw errorFromStatus(`GET ${path}`, status, lines.join('\n') as never, undefined);
       yield* lines;
     }
     if (rest !== '') yield rest;
@@ -131,15 +137,8 @@ export class Api {
         ? {}
         : { body, contentType: method === 'POST' ? 'application/json' : 'application/apply-patch+yaml' }),
     });
-    const text = response.body.toString('utf8');
-    if (response.status < 300) return text;
-    let answer: unknown = text;
-    try {
-      answer = JSON.parse(text);
-    } catch {
-      // Not from the API server itself: the text is all there is to say.
-    }
-    throw errorFromStatus(`${method} ${path.split('?')[0]}`, response.status, answer as never, undefined);
+    if (response.status >= 300) throw errorFromAnswer(`${method} ${path.split('?')[0]}`, response);
+    return response.body.toString('utf8');
   }
 }
 

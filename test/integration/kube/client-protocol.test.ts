@@ -13,6 +13,7 @@ import {
   tokenFile,
   type WatchEvent,
 } from '../../../src/kube/index.ts';
+import { silentLog } from '../../../src/log.ts';
 import { eventLine, json, refuse, type Script, ScriptedServer } from '../../support/kube/scripted-server.ts';
 import { configMap, configMaps, namespaces } from '../../support/kube/server.ts';
 
@@ -172,6 +173,28 @@ describe('the client at a server that misbehaves', () => {
   it('shows a refusal in plain text as it is', async () => {
     const { client } = await scripted((_request, response) => response.writeHead(403).end('go away\n'));
     await assert.rejects(client.get(namespaces, { name: 'a' }), /go away/);
+  });
+
+  it("logs each of the server's warnings once", async () => {
+    const logged: unknown[] = [];
+    const log = { ...silentLog, warn: (_message: string, fields?: object) => logged.push(fields) };
+    const { client } = await scripted(
+      (_request, response) => {
+        response.setHeader('warning', [
+          '299 - "v1 is deprecated, use \\"v2\\""',
+          '110 proxy "stale"',
+          '299 - "another"',
+        ]);
+        json(response, 200, object);
+      },
+      { log },
+    );
+    await client.get(configMaps, ref);
+    await client.get(configMaps, ref);
+    assert.deepEqual(logged, [
+      { request: 'get configmaps', warning: 'v1 is deprecated, use "v2"' },
+      { request: 'get configmaps', warning: 'another' },
+    ]);
   });
 
   it('sends no secrets over plain HTTP to another machine', () => {

@@ -1,7 +1,7 @@
 // The reflector against a scripted server: WatchList, its absence, truncation, duplicates, silence, time going backwards.
 import assert from 'node:assert/strict';
 import type { ServerResponse } from 'node:http';
-import { KubeClient, Reflector, type ReflectorOptions } from '../../../src/kube/index.ts';
+import { KubeClient, longestBroken, Reflector, type ReflectorOptions } from '../../../src/kube/index.ts';
 import { Recording } from '../../support/kube/recording.ts';
 import { eventLine, json, refuse, type ScriptedRequest, ScriptedServer } from '../../support/kube/scripted-server.ts';
 import { type ConfigMap, configMap, configMaps, patience } from '../../support/kube/server.ts';
@@ -42,7 +42,7 @@ describe('the reflector at a scripted server', () => {
       () => server.stop(),
     );
     reflector.start();
-    return { server, reflector, recording };
+    return { server, client, reflector, recording };
   }
 
   const object = (name: string, version: number, uid = name): ConfigMap => ({
@@ -105,6 +105,11 @@ describe('the reflector at a scripted server', () => {
       (response: ServerResponse) =>
         response.end(eventLine('ERROR', { kind: 'Status', code: 500, reason: 'InternalError' })),
     ],
+    ['sends something that is not JSON', (response: ServerResponse) => response.write('\x1f\x8b\n')],
+    [
+      'uses an unknown encoding',
+      (response: ServerResponse) => response.writeHead(200, { 'content-encoding': 'zstd' }).write('x'),
+    ],
   ] as const) {
     it(`lists and watches where the server ${what} (WatchList)`, async () => {
       const { server, reflector, recording } = await reflect({
@@ -120,6 +125,55 @@ describe('the reflector at a scripted server', () => {
       assert.equal(reflector.size, 2);
     });
   }
+
+  for (const [what, answer] of [
+    ['ends before its last object', (response: ServerResponse) => response.end(added('a', 3))],
+    ['loses its connection', (response: ServerResponse) => response.write(added('a', 3), () => response.destroy())],
+    ['times out at a proxy', (response: ServerResponse) => response.writeHead(504).end('Gateway Timeout')],
+  ] as const) {
+    it(`lists where every WatchList ${what}`, async () => {
+      const { server, recording } = await reflect({
+        list: (_number, response) => json(response, 200, list(7, object('a', 3))),
+        watch: (_number, response, { query }) =>
+          query.has('sendInitialEvents') ? answer(response) : response.write(added('b', 8)),
+      });
+      await recording.until((lines) => lines.includes('put b'));
+      assert.deepEqual(recording.lines, ['put a', 'put b']);
+      assert.equal(server.requests.filter(({ query }) => query.has('sendInitialEvents')).length, 2);
+    });
+  }
+
+  for (const [what, poison] of [
+    ['is not JSON', 'nonsense\n'],
+    ['has an unknown type', eventLine('MOVED', object('a', 10))],
+    ['the server could not decode', eventLine('ERROR', { kind: 'Status', code: 500, reason: 'StorageReadError' })],
+  ] as const) {
+    it(`lists again instead of resuming before an event that ${what}`, async () => {
+      const { server, recording } = await reflect({
+        watch: (number, response, { query }) => {
+          if (number === 1) response.write(complete(9) + poison);
+          else response.write(query.has('sendInitialEvents') ? added('b', 11) + complete(11) : poison);
+        },
+      });
+      await recording.until((lines) => lines.includes('put b'));
+      assert.equal(server.requests.length, 2);
+    });
+  }
+
+  it('follows by lists while no watch is readable, and counts as broken until a watch brings a change', async () => {
+    let isReadable = false;
+    const { reflector, recording, client } = await reflect({
+      list: (number, response) => json(response, 200, list(number, object(`listed-${number}`, number))),
+      watch: (_number, response) => response.write(isReadable ? added('watched', 100) : 'nonsense\n'),
+    });
+    await recording.until((lines) => lines.includes('put listed-2'));
+    assert.match(longestBroken(client.watches, 0)?.cause ?? '', /watch configmaps: an event is not JSON/);
+    isReadable = true;
+    await recording.until((lines) => lines.includes('put watched'));
+    assert.deepEqual([longestBroken(client.watches, 0), reflector.lastError], [undefined, undefined]);
+    await reflector.stop();
+    assert.equal(client.watches.size, 0);
+  });
 
   it('lists and watches where a WatchList stays silent', async () => {
     const { reflector } = await reflect(
@@ -301,7 +355,7 @@ describe('the reflector at a scripted server', () => {
       watch: (number, response) => {
         asked.push(performance.now());
         // Without retryNow, the back-off after so many failures would add up to minutes.
-        if (number < 15) refuse(response, 403, 'Forbidden');
+        if (number < 15) refuse(response, 503, 'ServiceUnavailable');
         else if (number === 15) refuse(response, 429, 'TooManyRequests', { 'retry-after': '1' });
         else response.write(complete(1));
       },
@@ -349,7 +403,7 @@ describe('the reflector at a scripted server', () => {
       tenth = resolve;
     });
     const began = performance.now();
-    await reflect({
+    const { reflector } = await reflect({
       watch: (number, response) => {
         if (number === 5) tenth(performance.now() - began);
         response.end(number === 1 ? complete(9) : '');
@@ -357,6 +411,7 @@ describe('the reflector at a scripted server', () => {
     });
     // Back-off of 200, 400, 800, 1,600 ms, each with at least half of it.
     assert.ok((await reached) >= 1_500);
+    assert.match(String(reflector.lastError), /the server ended it early/);
   });
 
   it('passes a barrier by a list that was begun after it, not by one under way', async () => {

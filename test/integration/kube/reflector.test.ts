@@ -1,6 +1,6 @@
 // The reflector against a real API server: it sees everything once, in order, whatever happens to the server.
 import assert from 'node:assert/strict';
-import { type KubeClient, KubeError, Reflector, type ReflectorOptions } from '../../../src/kube/index.ts';
+import { KubeClient, KubeError, loadConnection, Reflector, type ReflectorOptions } from '../../../src/kube/index.ts';
 import { silentLog } from '../../../src/log.ts';
 import { patient } from '../../../tools/patience.ts';
 import { Recording } from '../../support/kube/recording.ts';
@@ -61,6 +61,24 @@ describe('the reflector at a real API server', () => {
     assert.deepEqual(recording.lines, ['put a', 'put b', 'put b', 'delete a']);
     assert.deepEqual(reflector.get(`${namespace}/b`)?.data, { x: '1' });
     assert.equal(reflector.size, 1);
+  });
+
+  it('follows a watch that the server may compress, as 1.37 does for a proxy that asks for gzip', async () => {
+    const connection = await loadConnection({ kubeconfig: (await apiServer()).kubeconfig });
+    const asking = new KubeClient({ ...connection, headers: { 'accept-encoding': 'gzip' } });
+    const recording = new Recording<ConfigMap>();
+    const reflector = new Reflector<ConfigMap>(asking, configMaps, { namespace, onEvent: recording.onEvent });
+    await create('a');
+    reflector.start();
+    try {
+      await reflector.synced(patience());
+      await create('b');
+      await recording.until((lines) => lines.includes('put b'));
+      assert.deepEqual([recording.lines, reflector.lastError], [['put a', 'put b'], undefined]);
+    } finally {
+      await reflector.stop();
+      asking.close();
+    }
   });
 
   it('keeps no managedFields, and only what the projection leaves', async () => {

@@ -1,0 +1,87 @@
+/** Whether a reflector's watch works, judged over all its attempts. */
+
+/** Milliseconds after which an open watch counts as working, although no event has come. */
+export const HEALTHY_MS = 10_000;
+
+/** Milliseconds for which a watch may be broken before a program reports it. A restart of the API server takes less. */
+export const TOLERATED_MS = 60_000;
+
+/** A watch that does not work. */
+export interface BrokenWatch {
+  /** The plural of its kind. */
+  readonly resource: string;
+  readonly forMs: number;
+  readonly cause: string;
+}
+
+/**
+ * A server can accept every watch and then send nothing readable. After such an attempt, the watch stays broken until it brings a
+ * change or has been open for a while. After any other failure, it is enough that the server accepts it again.
+ */
+export class WatchState {
+  readonly resource: string;
+  #failure: { readonly error: unknown; readonly since: number; readonly wasAccepted: boolean } | undefined;
+  #openedAt: number | undefined;
+  #hasDelivered = false;
+
+  constructor(resource: string) {
+    this.resource = resource;
+  }
+
+  /** Why the last attempt failed; undefined while the watch works. */
+  get error(): unknown {
+    return this.isProven ? undefined : this.#failure?.error;
+  }
+
+  get broken(): BrokenWatch | undefined {
+    return this.brokenAt(performance.now());
+  }
+
+  /** @param now a time of `performance.now()` */
+  brokenAt(now: number): BrokenWatch | undefined {
+    if (this.isProven || this.#failure === undefined) return undefined;
+    const { error, since } = this.#failure;
+    const cause = error instanceof Error ? error.message : String(error);
+    return { resource: this.resource, forMs: now - since, cause };
+  }
+
+  /** Whether the open watch has shown that it works. */
+  get isProven(): boolean {
+    return this.#hasDelivered || (this.#openedAt !== undefined && performance.now() - this.#openedAt >= HEALTHY_MS);
+  }
+
+  /** The server has accepted the watch. */
+  opened(): void {
+    this.#openedAt = performance.now();
+    if (this.#failure?.wasAccepted === false) this.#failure = undefined;
+  }
+
+  /** The watch has brought an event after its initial ones. */
+  delivered(): void {
+    this.#hasDelivered = true;
+  }
+
+  /** The attempt is over. Without an error, it changes the judgement only if it has worked. */
+  ended(error?: unknown): void {
+    const { isProven } = this;
+    if (isProven) this.#failure = undefined;
+    if (error !== undefined) {
+      const wasAccepted = this.#openedAt !== undefined && !isProven;
+      this.#failure = { error, since: this.#failure?.since ?? performance.now(), wasAccepted };
+    }
+    this.#openedAt = undefined;
+    this.#hasDelivered = false;
+  }
+
+  /** There is nothing to watch, because the server does not know the kind. */
+  clear(): void {
+    this.#failure = undefined;
+  }
+}
+
+/** The watch that has been broken for the longest time, if that is longer than tolerated. */
+export function longestBroken(watches: Iterable<WatchState>, toleratedMs = TOLERATED_MS): BrokenWatch | undefined {
+  const now = performance.now();
+  const broken = [...watches].flatMap((watch) => watch.brokenAt(now) ?? []).filter(({ forMs }) => forMs >= toleratedMs);
+  return broken.sort((one, other) => other.forMs - one.forMs)[0];
+}
