@@ -4,6 +4,7 @@
  */
 
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
+import { testedKubernetes, untestedKubernetes } from '../../src/kube/releases.ts';
 import { isSecondary } from './chart-role.ts';
 import { apiServerConfigMap } from './programs.ts';
 
@@ -39,6 +40,11 @@ Warning: private Vpcs have no cluster DNS. Set networkConfig.clusterServices to 
 Warning: policies with domain names do not know the DNS server. Set networkConfig.dns.service to {namespace: kube-system, name: {{ $dns }}}.
 {{- end }}`;
 
+const kubernetes = `{{- if semverCompare ">=1.${testedKubernetes.newest + 1}.0-0" .Capabilities.KubeVersion.Version }}
+
+Warning: ${untestedKubernetes('{{ .Capabilities.KubeVersion.Version }}')}.
+{{- end }}`;
+
 /** A template that prints nothing if the values fit. Fields that the NetworkConfig has already count as set. */
 export const valueWarnings = `{{- if and .Values.metrics.podMonitor.enabled (not .Values.metrics.address) }}
 
@@ -50,5 +56,5 @@ Warning: the PodMonitor finds no port, because metrics are served on loopback. S
 {{- if .Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig" }}
 {{- $config = merge $config ((lookup "${apiVersion}" "NetworkConfig" "" "${defaultName}").spec | default dict) }}
 {{- end }}
-${[apiServer, replicas, serviceCidrs, dns].join('\n')}
+${[kubernetes, apiServer, replicas, serviceCidrs, dns].join('\n')}
 {{- end }}`;

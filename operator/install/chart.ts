@@ -8,6 +8,7 @@ import { stringify } from 'yaml';
 import packageFile from '../../package.json' with { type: 'json' };
 import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
 import type { KindSchema } from '../../src/generate/json-schema.ts';
+import { testedKubernetes } from '../../src/kube/releases.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
 import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
@@ -155,7 +156,7 @@ const chart = {
   description: 'A declarative network operator for Kubernetes on OVN and Open vSwitch',
   version: packageFile.version,
   appVersion: packageFile.version,
-  kubeVersion: '>=1.32.0-0',
+  kubeVersion: `>=1.${testedKubernetes.oldest}.0-0`,
   keywords: ['network', 'cni', 'ovn', 'openvswitch', 'vpc'],
 };
 

@@ -1,6 +1,7 @@
 // Kubernetes' servers without the compiler, for KUBERNETES=prebuilt: the demo's default, and a second version for the tests.
 import { chmod } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { testedKubernetes } from '../../src/kube/releases.ts';
 import { run } from '../command.ts';
 import { ownArchitecture } from '../debian-programs.ts';
 import { downloadVerified, fetchedOnce, findProgram, type Source } from '../download.ts';
@@ -10,9 +11,6 @@ import { condaForge } from '../lock/conda.ts';
 export const clusterPrograms = ['kube-apiserver', 'kubelet', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 const programs = [...clusterPrograms, 'kubectl'];
-
-/** The oldest minor version that Subnetes supports. */
-const oldestMinor = 32;
 
 /** Whether the variable KUBERNETES asks for programs that others have compiled. */
 export function wantsPrebuilt(environment: NodeJS.ProcessEnv = process.env): boolean {
@@ -73,5 +71,6 @@ async function requireOneVersion(folder: string): Promise<void> {
   const answers = await Promise.all(clusterPrograms.map((name) => run(join(folder, name), ['--version'])));
   const [minor = 0, ...others] = new Set(answers.map(({ stdout }) => Number(/ v1\.(\d+)\./.exec(stdout)?.[1] ?? 0)));
   if (others.length > 0) throw new Error('its programs are of different minor versions');
-  if (minor < oldestMinor) throw new Error(`${answers[0]?.stdout.trim()} is older than 1.${oldestMinor}`);
+  const { oldest } = testedKubernetes;
+  if (minor < oldest) throw new Error(`${answers[0]?.stdout.trim()} is older than 1.${oldest}`);
 }

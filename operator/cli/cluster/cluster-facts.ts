@@ -76,7 +76,7 @@ function dnsServicesOf(all: readonly ServiceObject[]): readonly string[] {
 
 /** Reads the facts. @throws KubeError when the API server can't be reached or refuses */
 export async function readCluster(api: Api): Promise<ClusterFacts> {
-  const { gitVersion: version } = await api.read<{ readonly gitVersion: string }>('/version');
+  const version = await api.version();
   const [nodeList, sets, slices, ranges, kubeadm, config, inKubeSystem] = await Promise.all([
     api.listAll<NodeObject>(nodes),
     api.listAll<DaemonSetObject>(daemonSets),

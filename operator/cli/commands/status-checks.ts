@@ -1,5 +1,6 @@
 /** The warnings of `subnetes status` that need more than our own objects. None of them affects `ready`. */
 import type { KindName, Kinds, NetworkConfig } from '../../../src/api/index.ts';
+import { standingOf, untestedKubernetes } from '../../../src/kube/releases.ts';
 import type { Intersection } from '../../../src/model/intersection.ts';
 import type { InstallSettings } from '../../install/settings.ts';
 import { type Api, unlessForbidden } from '../cluster/api.ts';
@@ -75,6 +76,15 @@ const kindsCheck: StatusCheck<{ readonly unreadableKinds?: readonly string[] | u
   lines: (fields) => warnings(fields.unreadableKinds),
 };
 
+/** A control plane that was upgraded beyond the tested releases. */
+const kubernetesCheck: StatusCheck<{ readonly untestedKubernetes?: string }> = {
+  async read({ api }) {
+    const version = (await unlessForbidden(api.version())) ?? '';
+    return standingOf(version) === 'newer' ? { untestedKubernetes: version } : {};
+  },
+  lines: (fields) => warnings([fields.untestedKubernetes && untestedKubernetes(fields.untestedKubernetes)]),
+};
+
 /** Settings that work today, but would not survive a fault. */
 const risksCheck: StatusCheck<{ readonly risks?: readonly string[] }> = {
   kinds: riskKinds,
@@ -82,7 +92,7 @@ const risksCheck: StatusCheck<{ readonly risks?: readonly string[] }> = {
   lines: ({ risks }) => warnings(risks),
 };
 
-const checks = [requestsCheck, dnsCheck, kindsCheck, risksCheck] as const;
+const checks = [requestsCheck, dnsCheck, kindsCheck, kubernetesCheck, risksCheck] as const;
 
 /** All checks, in the order of their lines. */
 export const statusChecks: readonly StatusCheck[] = checks;

@@ -19,7 +19,7 @@ export async function version(flags: ClusterFlags & { readonly output: Format })
   try {
     const api = new Api(await connectionOf(flags));
     try {
-      versions.kubernetes = (await api.read<{ readonly gitVersion: string }>('/version')).gitVersion;
+      versions.kubernetes = await api.version();
       const agent = (await api.listAll<DeploymentObject>(daemonSets, { namespace: systemNamespace })).find(
         ({ metadata }) => metadata.name === 'agent',
       );

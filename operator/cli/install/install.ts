@@ -253,8 +253,7 @@ function summaryOf(applied: readonly Applied[]): string {
 
 /** The first check: an older API server refuses some of the kinds with pages of text. */
 async function supportedVersion(api: Api): Promise<Finding> {
-  const { gitVersion } = await api.read<{ readonly gitVersion: string }>('/version');
-  const finding = kubernetesVersion(gitVersion);
+  const finding = kubernetesVersion(await api.version());
   if (finding.level === 'error') throw new UsageError(finding.message);
   progress(finding.level, finding.message);
   return finding;

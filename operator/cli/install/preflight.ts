@@ -1,5 +1,6 @@
 /** The checks before an installation: each says one thing about the cluster, and what to do when it is in the way. Pure. */
 
+import { standingOf, testedKubernetes, untestedKubernetes } from '../../../src/kube/releases.ts';
 import { type Role, roleHas } from '../../../src/model/role.ts';
 import { parseAddress } from '../../../src/net/address.ts';
 import { type Cidr, overlaps, parseCidr } from '../../../src/net/cidr.ts';
@@ -11,9 +12,6 @@ import { controllerReplicas, isDown, isLinux, isOwn, isReady, nodeNames } from '
 import type { Level } from '../report.ts';
 import { dnsServiceOf } from './detected-settings.ts';
 import { distributionOf } from './distributions.ts';
-
-/** The oldest Kubernetes whose API server accepts the CRDs (its cost estimate of CEL rules). */
-const minimumKubernetes = [1, 32] as const;
 
 /** What a check found. */
 export interface Finding {
@@ -59,15 +57,13 @@ export const error = (check: Finding['check'], message: string): Finding => ({ c
 
 /** Whether the version can run Subnetes; checked before anything else is read. */
 export function kubernetesVersion(version: string): Finding {
-  const [, major = '0', minor = '0'] = /^v?(\d+)\.(\d+)/.exec(version) ?? [];
-  const [wantedMajor, wantedMinor] = minimumKubernetes;
-  const enough = Number(major) > wantedMajor || (Number(major) === wantedMajor && Number(minor) >= wantedMinor);
-  return enough
-    ? ok('kubernetes', `Kubernetes ${version}`)
-    : error(
-        'kubernetes',
-        `Subnetes needs Kubernetes ${wantedMajor}.${wantedMinor} or later; this cluster runs ${version}`,
-      );
+  const standing = standingOf(version);
+  if (standing === 'tested') return ok('kubernetes', `Kubernetes ${version}`);
+  if (standing === 'newer') return warning('kubernetes', untestedKubernetes(version));
+  return error(
+    'kubernetes',
+    `Subnetes needs Kubernetes 1.${testedKubernetes.oldest} or later; this cluster runs ${version}`,
+  );
 }
 
 /** All other checks. */

@@ -1,0 +1,45 @@
+// When a watch counts as broken.
+import assert from 'node:assert/strict';
+import { testedKubernetes } from '../../../src/kube/releases.ts';
+import { longestBroken, WatchState } from '../../../src/kube/watch-state.ts';
+import { kubernetesVersion } from '../../../tools/kubernetes/build.ts';
+
+describe('the state of a watch', () => {
+  it('works again as soon as a server that had refused it accepts it', () => {
+    const state = new WatchState('pods');
+    state.ended(new Error('no connection'));
+    assert.equal(state.broken?.cause, 'no connection');
+    state.opened();
+    assert.deepEqual([state.broken, state.error], [undefined, undefined]);
+  });
+
+  it('stays broken while the server accepts it and sends nothing readable', () => {
+    const state = new WatchState('pods');
+    state.opened();
+    state.ended(new Error('not JSON'));
+    const first = state.broken!.forMs;
+    state.opened();
+    assert.equal(state.broken?.cause, 'not JSON');
+    state.ended(new Error('still not JSON'));
+    state.opened();
+    assert.ok(state.broken!.forMs >= first);
+    state.delivered();
+    assert.equal(state.broken, undefined);
+    state.ended();
+    assert.equal(state.broken, undefined);
+  });
+
+  it('is reported only after the tolerated time, the oldest first', () => {
+    const [older, newer, well] = [new WatchState('pods'), new WatchState('nodes'), new WatchState('services')];
+    older.ended(new Error('refused'));
+    newer.ended(new Error('refused'));
+    assert.equal(longestBroken([well, older, newer], Number.POSITIVE_INFINITY), undefined);
+    assert.equal(longestBroken([well, newer, older], 0)?.resource, 'pods');
+  });
+});
+
+describe('the tested range of Kubernetes', () => {
+  it('ends with the pinned release', async () => {
+    assert.ok((await kubernetesVersion()).startsWith(`v1.${testedKubernetes.newest}.`));
+  });
+});
