@@ -1,7 +1,5 @@
 /** Notices when the API server can't be watched, and says for how long and why. The agent works on with what it has seen. */
-
-/** Longer than a restart of the API server takes. */
-const toleratedMs = 60_000;
+import { TOLERATED_MS } from '../../src/kube/index.ts';
 
 /** How {@link WatchHealth} is set up. */
 export type WatchHealthOptions = {
@@ -29,7 +27,7 @@ export class WatchHealth {
 
   /** Since when and why the watches are broken; `undefined` when they work, or have been broken for a moment only. */
   get problem(): string | undefined {
-    return this.after(this.#options.toleratedMs ?? toleratedMs);
+    return this.after(this.#options.toleratedMs ?? TOLERATED_MS);
   }
 
   /** The same with another patience. */

@@ -110,6 +110,20 @@ export const alerts: readonly Alert[] = [
     ],
   },
   {
+    name: 'SubnetesWatchBroken',
+    severity: 'critical',
+    query: 'count by (program, resource) (subnetes_watch_broken_seconds > 60)',
+    for: '2m',
+    summary: 'The {{ $labels.program }} cannot watch {{ $labels.resource }}',
+    effect:
+      'Running pods keep their network. Changes of these objects take effect late or not at all, and new pods may wait for their network.',
+    steps: [
+      '`subnetes status` names the program and the cause, and the program logs each failed attempt.',
+      'If the API server refuses the watch, apply the installation again, which restores its RBAC rules and CRDs.',
+      'If the answers are unreadable, check the proxies in front of the API server, and whether `subnetes status` warns about the version of Kubernetes.',
+    ],
+  },
+  {
     name: 'SubnetesTunnelsBroken',
     severity: 'critical',
     query: 'subnetes_tunnel_peers{loses!="nothing"} > 0',

@@ -3,7 +3,7 @@ import { nodes as nodeType } from '../../src/kube/built-in.ts';
 import { loadConnection } from '../../src/kube/connection.ts';
 import { KubeClient, Reflector } from '../../src/kube/index.ts';
 import { componentLabel } from '../install/programs.ts';
-import { commonFlags, createLog, HealthServer, onShutdown, readFlags } from '../process/index.ts';
+import { commonFlags, createLog, HealthServer, onShutdown, readFlags, watchProblem } from '../process/index.ts';
 import { CertificateKeeper } from './certificate-keeper.ts';
 import { ChassisSigner } from './chassis-signer.ts';
 import { certificatesComponent, certificatesHealthPort } from './identities.ts';
@@ -31,7 +31,7 @@ const shutdown = onShutdown({
 });
 const client = new KubeClient(
   await loadConnection({ kubeconfig: values.kubeconfig, userAgent: 'subnetes-ovn-certificates' }),
-  { fieldManager: 'subnetes-ovn-certificates' },
+  { fieldManager: 'subnetes-ovn-certificates', log },
 );
 const nodes: Reflector<Node> = new Reflector<Node>(client, nodeType, {
   log,
@@ -49,7 +49,9 @@ const ownNode = process.env.NODE_NAME ?? '';
 const stale = new StaleChassis({ client, nodes, ownNode, tls: () => keeper.materialOf('ovn'), log });
 const ready = {
   secrets: () => (keeper.authorities ? undefined : 'the certificates are not issued yet'),
-  watches: () => (signer.isReady && upgrader.isReady && nodes.complete ? undefined : 'the first lists are not read'),
+  watches: () =>
+    watchProblem(client) ??
+    (signer.isReady && upgrader.isReady && nodes.complete ? undefined : 'the first lists are not read'),
 };
 await new HealthServer({ host: '127.0.0.1', port: certificatesHealthPort, ready }).start();
 for (const part of [nodes, signer, upgrader, stale, new Strays({ client, nodes, log })]) part.start();

@@ -5,3 +5,4 @@ export { createLog, type LogOptions } from './log.ts';
 export { createMetrics, type Metrics } from './metrics.ts';
 export { readRole, roleFlags } from './role-flag.ts';
 export { onShutdown, type ProcessSignals, type Shutdown, type ShutdownOptions } from './shutdown.ts';
+export { watchMetrics, watchProblem } from './watches.ts';

@@ -26,6 +26,9 @@ export const labels = {
 /** The annotation of the controller's Lease in which the leader says how far OVN is behind, in milliseconds: `{"northd": 12, "nodes": 45}`. */
 export const databaseLagAnnotation = 'subnetes.io/database-lag';
 
+/** The annotation of the controller's Lease in which the leader names a watch that stays broken: `{"leader": "…", "problem": "…"}`. */
+export const watchProblemAnnotation = 'subnetes.io/watch-problem';
+
 /** The annotation of the NetworkConfig that asks for new keys of encryption: each new value does so once. */
 export const rotateKeysAnnotation = 'subnetes.io/rotate-keys';
 

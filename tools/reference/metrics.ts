@@ -13,6 +13,7 @@ import { lineMetrics } from '../../operator/controller/line-metrics.ts';
 import { namespaceRowMetrics } from '../../operator/controller/namespace-rows.ts';
 import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
 import { createMetrics } from '../../operator/process/metrics.ts';
+import { watchMetrics } from '../../operator/process/watches.ts';
 import { code, plain, table } from './markdown.ts';
 
 /** Adds metrics to a registry. It reads its source only for a scrape or an event, and neither happens here. */
@@ -38,8 +39,7 @@ const ofAgent: readonly Register[] = [
   outsideByteMetrics,
 ];
 
-function registryOf(parts: readonly Register[]): Registry {
-  const registry = new Registry();
+function registryOf(parts: readonly Register[], registry = new Registry()): Registry {
   for (const register of parts) register(registry, undefined as never);
   return registry;
 }
@@ -62,7 +62,7 @@ export function metricsPage(): readonly string[] {
     'By default, the controller and the agents serve `/metrics` only on loopback. To let Prometheus scrape them, [set another listen address](../install/install.md#monitoring). Each series has the label `program`, which names the program that exports it. ' +
       'Both programs also export the usual `process_*` and `nodejs_*` metrics. See also [the alerts](../../operator/monitoring/README.md).',
     '## Both programs',
-    tableOf(createMetrics('reference').registry),
+    tableOf(registryOf([watchMetrics], createMetrics('reference').registry)),
     '## Controller',
     tableOf(registryOf(ofController)),
     '## Agent',

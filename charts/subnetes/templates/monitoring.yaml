@@ -101,6 +101,15 @@ spec:
             summary: More than a tenth of the requests of the {{ "{{" }} $labels.program }} to the API server fail
             description: "Everything that needs the API server is slow: new pods, changes of networks. Running pods keep their network."
             runbook: operator/monitoring/README.md#subnetesapierrors
+        - alert: SubnetesWatchBroken
+          expr: count by (program, resource) (subnetes_watch_broken_seconds > 60)
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: The {{ "{{" }} $labels.program }} cannot watch {{ "{{" }} $labels.resource }}
+            description: Running pods keep their network. Changes of these objects take effect late or not at all, and new pods may wait for their network.
+            runbook: operator/monitoring/README.md#subneteswatchbroken
         - alert: SubnetesTunnelsBroken
           expr: subnetes_tunnel_peers{loses!="nothing"} > 0
           for: 2m

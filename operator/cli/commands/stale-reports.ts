@@ -1,4 +1,5 @@
-/** Tells whether what the controller and the keeper last wrote about the databases can still be believed. Pure. */
+/** Tells whether what the controller and the keeper last wrote can still be believed. Pure. */
+import { watchProblemAnnotation } from '../../../src/api/group.ts';
 import type { Lease } from '../../../src/kube/index.ts';
 import { ovnPrograms } from '../../install/ovn.ts';
 import type { Rollout } from '../install/apply.ts';
@@ -10,6 +11,13 @@ export interface StaleReports {
   readonly connection?: string | undefined;
   /** The keeper's report of members and leaders. */
   readonly members?: string | undefined;
+}
+
+/** What the leading controller says about a watch that stays broken. A leader of an earlier release leaves the annotation of its predecessor in place. */
+export function leadersWatchProblem(lease: Lease | undefined): string | undefined {
+  const told = lease?.metadata.annotations?.[watchProblemAnnotation] ?? '{}';
+  const { leader, problem } = JSON.parse(told) as { readonly leader?: string; readonly problem?: string };
+  return leader === lease?.spec?.holderIdentity ? problem : undefined;
 }
 
 /** A report is stale while its author does not run, and while the pods of the databases contradict it. */

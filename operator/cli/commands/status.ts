@@ -36,7 +36,7 @@ import { isUninstalling } from '../install/uninstallation-objects.ts';
 import { doing, type Format, type Level, marked, result } from '../report.ts';
 import { ovnAdvice } from './ovn-advice.ts';
 import { processesOf } from './processes.ts';
-import { type StaleReports, staleReports } from './stale-reports.ts';
+import { leadersWatchProblem, type StaleReports, staleReports } from './stale-reports.ts';
 import { type CheckContext, type CheckFields, statusChecks } from './status-checks.ts';
 
 /** The flags of `subnetes status`. */
@@ -64,6 +64,8 @@ export interface Status extends FeatureSummaries, CheckFields {
   readonly programs: readonly Rollout[];
   /** The controller that leads. */
   readonly leader: string | undefined;
+  /** Present while the leader can't watch a kind of object. The conditions of objects may then be out of date. */
+  readonly watchProblem?: string | undefined;
   readonly database: {
     readonly ready: boolean;
     readonly schema: string | undefined;
@@ -172,17 +174,20 @@ export async function readStatus(api: Api): Promise<Status> {
     ...(await Promise.all(statusChecks.map((each) => each.read(context)))),
   );
   const uninstalling = (await unlessForbidden(isUninstalling(api))) === true;
+  const watchProblem = leadersWatchProblem(lease as Lease | undefined);
   return {
     ...(uninstalling && { uninstalling }),
     ready:
       !uninstalling &&
       programs.every(({ done }) => done) &&
+      watchProblem === undefined &&
       isSettled &&
       statusViews.every((view) => view.isReady?.(summaries) ?? true) &&
       nodesNotReady.length === 0 &&
       notReady === 0,
     programs,
     leader: holder || undefined,
+    watchProblem,
     database,
     ovn: ovnReleaseOf(settings ?? {}, database.schema),
     ...summaries,
@@ -280,6 +285,9 @@ export function screen(status: Status): string {
   const lines = [
     ...(status.uninstalling ? [line(false, 'an uninstallation has begun: finish it with "subnetes uninstall"')] : []),
     ...programs.map((program) => line(program.done, programLine(program, leader))),
+    ...(status.watchProblem
+      ? [line(false, `the controller does not follow the cluster: it ${status.watchProblem}`)]
+      : []),
     connectionLine(database),
     ...(database.placement === undefined ? [] : [line(false, database.placement)]),
     ...clusterLines(database.clusters, database.stale?.members),

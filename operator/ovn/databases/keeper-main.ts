@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { KubeClient, loadConnection } from '../../../src/kube/index.ts';
 import { keeperHealthPort } from '../../install/ovn-keeper.ts';
-import { commonFlags, createLog, HealthServer, onShutdown, readFlags } from '../../process/index.ts';
+import { commonFlags, createLog, HealthServer, onShutdown, readFlags, watchProblem } from '../../process/index.ts';
 import { Keeper } from './keeper.ts';
 import { KubeKeeperApi } from './keeper-api.ts';
 
@@ -33,6 +33,7 @@ const log = createLog({
 const userAgent = 'subnetes-ovn-keeper';
 const client = new KubeClient(await loadConnection({ kubeconfig: values.kubeconfig, userAgent }), {
   fieldManager: userAgent,
+  log,
 });
 const api = new KubeKeeperApi(client, log);
 const wishes = { nodes: values.nodes.split(',').filter(Boolean), selector: values.selector || undefined };
@@ -41,7 +42,7 @@ let trouble: string | undefined;
 const health = new HealthServer({
   host: '127.0.0.1',
   port: keeperHealthPort,
-  ready: { keeper: () => (api.isCurrent ? trouble : 'the watches are not complete') },
+  ready: { keeper: () => watchProblem(client) ?? (api.isCurrent ? trouble : 'the watches are not complete') },
 });
 onShutdown({ process, exit: (code) => process.exit(code), stop: () => api.stop(), log });
 await health.start();

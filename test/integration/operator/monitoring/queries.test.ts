@@ -19,7 +19,7 @@ import { probeMetrics } from '../../../../operator/agent/tasks/tunnel-metrics.ts
 import { lineMetrics as controllerLine } from '../../../../operator/controller/line-metrics.ts';
 import { alerts } from '../../../../operator/monitoring/alerts.ts';
 import { panels } from '../../../../operator/monitoring/dashboard.ts';
-import { createMetrics, HealthServer } from '../../../../operator/process/index.ts';
+import { createMetrics, HealthServer, watchMetrics } from '../../../../operator/process/index.ts';
 import { run } from '../../../../tools/command.ts';
 import { prometheusPrograms } from '../../../../tools/prometheus.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
@@ -64,6 +64,8 @@ describe('alerts and dashboard', function () {
     const metrics = createMetrics('controller');
     const line = controllerLine(metrics.registry, log);
     metrics.leading.set(1);
+    const broken = { resource: 'pods', forMs: 61_000, cause: 'refused' };
+    watchMetrics(metrics.registry, [{ watches: [{ resource: 'pods', broken }, { resource: 'nodes' }] } as never]);
     return serve(metrics.registry, () => {
       const change = { table: 'Logical_Switch', kind: 'insert', uuid: 'x', owner: 'subnet/a' } as never;
       line.committed?.(1, [change], 3);
@@ -131,8 +133,14 @@ describe('alerts and dashboard', function () {
   });
 
   it('fire on what they are about, and only then', async () => {
-    // The programs of this test are refused, put rows back, lack a BGP session, and miss every second answer; they lead, run, and are quick.
-    const firing = ['SubnetesDatabaseRefuses', 'SubnetesRowsContested', 'SubnetesApiErrors', 'SubnetesBGPSessionDown'];
+    // The programs of this test are refused, put rows back, lack a BGP session and a watch, and miss every second answer; they lead, run, and are quick.
+    const firing = [
+      'SubnetesDatabaseRefuses',
+      'SubnetesRowsContested',
+      'SubnetesApiErrors',
+      'SubnetesBGPSessionDown',
+      'SubnetesWatchBroken',
+    ];
     for (const { name, query } of alerts) {
       const holds = async (asked = query) => (await ask('query', asked)).length > 0;
       if (firing.includes(name)) await eventually(name, 30, holds);
