@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 15
     strategy:
       matrix:
-        node: [20, 22, 24]
+        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -69,6 +69,44 @@ jobs:
             --volume /tmp --volume /lib/modules:/lib/modules:ro --volume ~/.cache/subnetes:/root/.cache/subnetes \
             --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:24-bookworm \
             sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 make "$TARGET"'
+
+  # Shows a change of Kubernetes or Node.js before users meet it.
+  newest:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        # The files in which Kubernetes names its newest release, and its newest pre-release.
+        channel: [stable, latest]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - name: Download Kubernetes
+        env:
+          CHANNEL: ${{ matrix.channel }}
+        run: |
+          releases=https://dl.k8s.io/release
+          version=$(curl -fsSL "$releases/$CHANNEL.txt")
+          mkdir "$RUNNER_TEMP/kubernetes" && cd "$RUNNER_TEMP/kubernetes"
+          for name in kube-apiserver kube-controller-manager kube-scheduler kubelet kubectl; do
+            curl -fsSL -O "$releases/$version/bin/linux/amd64/$name"
+            echo "$(curl -fsSL "$releases/$version/bin/linux/amd64/$name.sha256")  $name" | sha256sum --check
+            chmod +x "$name"
+          done
+          ./kube-apiserver --version
+      - name: Test
+        run: |
+          docker run --rm --init --privileged --cgroupns=host --shm-size 1g --env DATAPATH=userspace \
+            --volume /tmp --volume /root/.cache/subnetes --volume "$RUNNER_TEMP/kubernetes:/kubernetes:ro" --env KUBEBUILDER_ASSETS=/kubernetes \
+            --volume "$(go env GOROOT):/usr/local/go:ro" --volume "$PWD:/src" --workdir /src node:current-bookworm \
+            sh -c 'git config --global safe.directory /src && PATH=/usr/local/go/bin:$PATH CI=1 make test-unit'
 
   build:
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'

@@ -70,6 +70,12 @@ export async function kubernetesBinaries(
   }
 }
 
+/** The path of a program of the pinned release, whatever the environment asks for. It is compiled if necessary. */
+export async function pinnedBinary(program: KubernetesProgram, log?: (line: string) => void): Promise<string> {
+  const [path = ''] = await goPrograms(await goModule(), [goProgram(program)], log);
+  return path;
+}
+
 /** Those of the programs that {@link kubernetesBinaries} would have to build. */
 export async function programsToBuild(programs: readonly KubernetesProgram[]): Promise<readonly KubernetesProgram[]> {
   const module = await goModule();

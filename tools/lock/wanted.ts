@@ -1,4 +1,5 @@
 // What the project takes from other projects. "make lock" resolves these lists to versions and checksums, in inputs.lock.
+import { testedKubernetes } from '../../src/kube/releases.ts';
 
 /** Packages of one Debian release that are used together. */
 export interface DebianSet {
@@ -153,6 +154,7 @@ export const kubeadmRelease = '1.34.3';
 /** Packages of conda-forge that are installed together, as micromamba takes them. */
 export const condaSets = {
   kubernetes: ['kubernetes-server>=1.32', 'kubernetes-node', 'kubernetes-client'],
+  'kubernetes-oldest': [`kubernetes-server=1.${testedKubernetes.oldest}`],
   kubeadm: ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmRelease}`),
   helm: ['kubernetes-helm>=4,<5'],
   talos: ['talosctl>=1.12,<1.14'],

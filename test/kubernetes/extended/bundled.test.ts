@@ -17,13 +17,14 @@ import {
   type BundledPod,
   bundledImages,
   bundledManifests,
+  deploySpread,
   inOvn,
   installBundled,
   ovnSettings,
   podsOf,
   rolledOut,
 } from '../../support/bed/bundled.ts';
-import { defaultNetworkConfig, testServer } from '../../support/bed/cluster.ts';
+import { defaultNetworkConfig } from '../../support/bed/cluster.ts';
 import { underlayHostAddress } from '../../support/bed/external.ts';
 import { isUnavailable } from '../../support/bed/real-cluster.ts';
 import { Conversation, serveEcho } from '../../support/packets/conversation.ts';
@@ -57,7 +58,7 @@ describe('the bundled OVN on real nodes', function () {
   after(() => bed?.down());
 
   it('connects the pods of a Deployment with each other, a Service and the outside', async () => {
-    await deploy('web', 4);
+    await deploySpread(bed, 'web', 4);
     const pods = await podsOf(bed, 'web');
     a = pods[0]!;
     b = pods.find(({ node }) => node !== a.node)!;
@@ -129,7 +130,7 @@ describe('the bundled OVN on real nodes', function () {
 
   it(`gives each of ${burst} pods one address when the leaders of the databases are killed while they start`, async function () {
     this.timeout(300_000 + burst * 4_000);
-    await deploy('many', burst, { name: 'main', image: bed.images.pause });
+    await deploySpread(bed, 'many', burst, { name: 'main', image: bed.images.pause });
     const addresses = async () => {
       const path = 'jsonpath={range .items[*]}{.status.podIP}{"\\n"}{end}';
       return (await bed.kubectl('get', 'pods', '-l', 'app=many', '-o', path)).split('\n').filter(Boolean);
@@ -162,7 +163,7 @@ describe('the bundled OVN on real nodes', function () {
     for (const { machine } of bed.nodes) await machine?.exec('sh', ['-c', 'rm /var/lib/subnetes/ovn/*.db']);
     const central = manifests.filter(({ metadata }) => metadata.name === 'ovn-central');
     await bed.kube.kubectl(['apply', '--server-side', '--force-conflicts', '-f', '-'], toYaml(central));
-    await deploy('late', 3);
+    await deploySpread(bed, 'late', 3);
     for (const pod of [b, ...(await podsOf(bed, 'late'))])
       await assertReaches(inNamespace(a.netns), pod.address, pod.address, 60);
     await bed.kubectl('delete', 'deployment/late');
@@ -230,32 +231,6 @@ describe('the bundled OVN on real nodes', function () {
       assert.ok(!(await readdir(node.directory)).includes('db.sock'));
     }
   });
-
-  async function deploy(
-    app: string,
-    replicas: number,
-    container: unknown = testServer(bed.images.agnhost),
-  ): Promise<void> {
-    const labels = { app };
-    const spread = {
-      maxSkew: 1,
-      topologyKey: 'kubernetes.io/hostname',
-      whenUnsatisfiable: 'DoNotSchedule',
-      labelSelector: { matchLabels: labels },
-    };
-    const spec = {
-      terminationGracePeriodSeconds: 0,
-      topologySpreadConstraints: [spread],
-      containers: [container],
-    };
-    const deployment = {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata: { name: app, namespace: 'default' },
-      spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
-    };
-    await bed.kube.kubectl(['apply', '-f', '-'], JSON.stringify(deployment));
-  }
 
   async function replace(program: string): Promise<void> {
     const started = performance.now();

@@ -53,3 +53,9 @@ export function clusterFlags(cluster: ServerPlace, pki: string): readonly string
     ...(hostFolder && wantsPrebuilt() ? rareProbesFlags.map(({ name, value }) => `--${name}=${value}`) : []),
   ];
 }
+
+/** With API_FEATURES=all, a server has every alpha and beta feature and serves every API. */
+export const featureFlags = (): readonly string[] =>
+  process.env.API_FEATURES === 'all'
+    ? ['--feature-gates=AllAlpha=true,AllBeta=true', '--runtime-config=api/all=true']
+    : [];

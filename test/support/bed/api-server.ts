@@ -13,7 +13,7 @@ import { kubectlProgram } from '../../../tools/kubectl.ts';
 import { kubernetesBinary } from '../../../tools/kubernetes/build.ts';
 import { patient } from '../../../tools/patience.ts';
 import { hostFolder, onHost } from '../guest/on-host.ts';
-import { aloneFlags, clusterFlags, type ServerPlace } from './api-server-flags.ts';
+import { aloneFlags, clusterFlags, featureFlags, type ServerPlace } from './api-server-flags.ts';
 import { BedLedger } from './bed-ledger.ts';
 import { CertificateAuthority, type CertificateFiles } from './certificates.ts';
 import { copyData, startEtcd, suspended } from './etcd.ts';
@@ -204,6 +204,7 @@ export class ApiServer {
             '--audit-log-mode=blocking-strict',
           ]
         : []),
+      ...featureFlags(),
       ...(options.args ?? []),
     ];
     const ownManifest = options.manifest === undefined;
@@ -229,11 +230,14 @@ export class ApiServer {
     return api;
   }
 
-  /** Starts kube-apiserver on its port and data and waits until it is ready; for tests that killed it. */
-  async startServer(): Promise<void> {
+  /**
+   * Starts kube-apiserver on its port and data and waits until it is ready; for tests that killed it.
+   * @param program another kube-apiserver than the first one
+   */
+  async startServer(program?: string): Promise<void> {
     const server = await Daemon.start({
       name: 'kube-apiserver',
-      command: this.#command,
+      command: this.#command.map((word) => (program && word.endsWith('/kube-apiserver') ? program : word)),
       ...(this.#netns === undefined ? {} : { netns: this.#netns }),
       manifest: this.#manifest,
       logDirectory: this.directory,

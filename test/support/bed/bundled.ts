@@ -9,6 +9,7 @@ import { ovnImage } from '../../../tools/ovn-image.ts';
 import { productImage } from '../../../tools/product-image.ts';
 import type { Bed } from './bed.ts';
 import { systemNamespace } from './bed-kubernetes.ts';
+import { testServer } from './cluster.ts';
 import { kernelDatapath } from './datapath.ts';
 import { removePlugins } from './installed.ts';
 
@@ -71,6 +72,34 @@ export async function rolledOut(bed: Bed, program: string): Promise<boolean> {
     status.updatedNumberScheduled === wanted &&
     status.numberAvailable === wanted
   );
+}
+
+/** Applies a Deployment whose pods have the label `app` and spread evenly over the nodes. */
+export async function deploySpread(
+  bed: Bed,
+  app: string,
+  replicas: number,
+  container: unknown = testServer(bed.images.agnhost),
+): Promise<void> {
+  const labels = { app };
+  const spread = {
+    maxSkew: 1,
+    topologyKey: 'kubernetes.io/hostname',
+    whenUnsatisfiable: 'DoNotSchedule',
+    labelSelector: { matchLabels: labels },
+  };
+  const spec = {
+    terminationGracePeriodSeconds: 0,
+    topologySpreadConstraints: [spread],
+    containers: [container],
+  };
+  const deployment = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: app, namespace: 'default' },
+    spec: { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
+  };
+  await bed.kube.kubectl(['apply', '-f', '-'], JSON.stringify(deployment));
 }
 
 /** A pod of a Deployment, as tests use it. */

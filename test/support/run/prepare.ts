@@ -4,6 +4,7 @@ import { compiledCoredns } from '../../../tools/coredns/build.ts';
 import { flannelImage } from '../../../tools/flannel/build.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
 import { kubeRouterImage } from '../../../tools/kube-router/build.ts';
+import { pinnedBinary } from '../../../tools/kubernetes/build.ts';
 import { neighbours } from '../../../tools/neighbours/index.ts';
 import { ovnImage } from '../../../tools/ovn-image.ts';
 import { productImage } from '../../../tools/product-image.ts';
@@ -14,6 +15,7 @@ import type { TestFile } from './schedule.ts';
 const needs = [
   { named: /\bhelmBinary\(/, build: helmBinary },
   { named: /\b(?:productImage|bundledImages|flannelCluster|asPods|demo\.ts)\b/, build: productImage },
+  { named: /\bpinnedBinary\(/, build: (log: (line: string) => void) => pinnedBinary('kube-apiserver', log) },
   { named: /\bovnImage\b/, build: ovnImage },
   { named: /\b(?:newOvnImage|bundledImages|flannelCluster)\b/, build: newOvnImage },
   { named: /\b(?:startSpeaker|BGPScene)\b/, build: speakerRoot },

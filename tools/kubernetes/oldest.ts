@@ -1,0 +1,12 @@
+// The API server of the oldest Kubernetes that Subnetes supports.
+import { fetchedOnce } from '../download.ts';
+import { condaFolder, condaForge } from '../lock/conda.ts';
+
+/** The folder that has it, as KUBEBUILDER_ASSETS takes it. Undefined without micromamba. */
+export const oldestApiServer = (log: (line: string) => void = console.error): Promise<string | undefined> =>
+  fetchedOnce(
+    'the oldest kube-apiserver',
+    condaFolder('kubernetes-oldest'),
+    condaForge('kubernetes-oldest', ['kube-apiserver']),
+    log,
+  );
