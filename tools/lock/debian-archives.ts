@@ -6,7 +6,7 @@ import { basename, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { madeOnce } from '../cached-folder.ts';
 import { CommandError, run } from '../command.ts';
-import { type ArchiveFile, type DebianPackage, readLock } from './lock-file.ts';
+import { type ArchiveFile, type LockedPackage, readLock } from './lock-file.ts';
 
 export interface DebianArchives {
   readonly debian: string;
@@ -74,28 +74,19 @@ function urlIn(variable: string, environment: NodeJS.ProcessEnv): string | undef
  */
 export async function downloadFile(
   archives: DebianArchives,
-  { archive, day, name: packageName, version }: DebianPackage,
+  owner: LockedPackage,
   { path, sha256 }: ArchiveFile,
   cache: string,
 ): Promise<string> {
   const name = basename(path);
   const folder = await madeOnce(join(cache, `${sha256.slice(0, 16)}-${name}`), async (result) => {
-    const roots = [
-      await firstMirror(archives[archive]),
-      archives.unstable,
-      `${archives.snapshots}/${archive}/${day}T235959Z`,
-    ];
-    const urls = roots.flatMap((root) => (root === undefined ? [] : [`${root}/${path.replaceAll('+', '%2b')}`]));
-    if (!name.endsWith('.deb')) urls.push(`${archives.sources}/${packageName}/${version}/${name}`);
+    const urls = await placesOf(archives, owner, path);
     if (archives.folder !== undefined && existsSync(join(archives.folder, name)))
       urls.unshift(pathToFileURL(join(archives.folder, name)).href);
     const answers: string[] = [];
     for (const url of urls) {
-      // apt checks the checksum, retries, and knows the machine's proxy. For a file: URL it would make a link instead of a copy.
-      const download = ['download-file', url.replace(/^file:/, 'copy:'), join(result, name), `SHA256:${sha256}`];
       try {
-        const user = `-oAPT::Sandbox::User=${userInfo().username}`;
-        await run('/usr/lib/apt/apt-helper', [user, ...download], { timeout: 1_800_000 });
+        await downloadWithApt(url, join(result, name), sha256);
         return;
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
@@ -106,6 +97,26 @@ export async function downloadFile(
     throw new MissingInputError(`no place has ${name} (${answers.join('; ')})`);
   });
   return join(folder, name);
+}
+
+async function placesOf(archives: DebianArchives, owner: LockedPackage, path: string): Promise<string[]> {
+  if (owner.archive === 'upstream') return [owner.url];
+  const { archive, day, name, version } = owner;
+  const roots = [
+    await firstMirror(archives[archive]),
+    archives.unstable,
+    `${archives.snapshots}/${archive}/${day}T235959Z`,
+  ];
+  const urls = roots.flatMap((root) => (root === undefined ? [] : [`${root}/${path.replaceAll('+', '%2b')}`]));
+  return path.endsWith('.deb') ? urls : [...urls, `${archives.sources}/${name}/${version}/${basename(path)}`];
+}
+
+/** apt checks the checksum, retries, follows redirections, and knows the machine's proxy. @throws CommandError */
+export async function downloadWithApt(url: string, file: string, sha256?: string): Promise<void> {
+  const user = `-oAPT::Sandbox::User=${userInfo().username}`;
+  // For a file: URL, apt would make a link instead of a copy.
+  const download = ['download-file', url.replace(/^file:/, 'copy:'), file, ...(sha256 ? [`SHA256:${sha256}`] : [])];
+  await run('/usr/lib/apt/apt-helper', [user, ...download], { timeout: 1_800_000 });
 }
 
 /** Debian's cloud images name a file with a list of mirrors, which apt takes only for the sources that it has read. */

@@ -1,7 +1,8 @@
 // Compares the lock with what Debian has today: to update it, and to keep a release from missing a security update.
 import { lockedPackage } from './debian.ts';
 import { type DebianIndex, isOlder, UnresolvableError } from './debian-index.ts';
-import { type DebianPackage, fingerprint, type Lock, type LockedSet, requireFresh } from './lock-file.ts';
+import { fingerprint, type Lock, type LockedPackage, type LockedSet, requireFresh } from './lock-file.ts';
+import { resolveUpstream } from './upstream.ts';
 import type { DebianSet } from './wanted.ts';
 
 type Sets = Readonly<Record<string, DebianSet>>;
@@ -24,16 +25,19 @@ export async function updateDebian(
   isChosen: (name: string) => boolean = () => true,
 ): Promise<Lock> {
   const debianSets: Record<string, LockedSet> = {};
-  const known: Record<string, DebianPackage> = { ...lock.debianPackages };
+  const known: Record<string, LockedPackage> = { ...lock.debianPackages };
   for (const { name, set, architecture, key } of variantsOf(sets)) {
     const old = lock.debianSets[key];
     if (old !== undefined) debianSets[key] = old;
     if (!isChosen(name)) continue;
     try {
-      const { packages, sources } = await index.resolve(set, architecture);
+      const ofDebian = { ...set, packages: set.packages.filter((each) => !set.upstream?.[each]) };
+      const { packages: resolved, sources } = await index.resolve(ofDebian, architecture);
+      const packages = { ...resolved, ...(await resolveUpstream(set, known, log)) };
       const sourcePackages = set.isReleased ? await index.sources(set.suite, sources) : {};
       for (const [id, found] of Object.entries({ ...packages, ...sourcePackages }))
-        if (fingerprint(known[id]?.files ?? []) !== fingerprint(found.files)) known[id] = found;
+        if (found.archive === 'upstream' || fingerprint(known[id]?.files ?? []) !== fingerprint(found.files))
+          known[id] = found;
       const keys = Object.keys(packages).sort();
       debianSets[key] = { wanted: fingerprint(set), packages: keys, ...(set.isReleased ? { sources } : {}) };
       log(`${key}: ${keys.length} packages, ${keys.filter((each) => !old?.packages.includes(each)).length} new`);

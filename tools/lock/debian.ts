@@ -5,7 +5,15 @@ import { join } from 'node:path';
 import { cachePath, madeOnce } from '../cached-folder.ts';
 import { type DebianArchives, downloadFile, MissingInputError, machineArchives } from './debian-archives.ts';
 import { DebianIndex, UnresolvableError } from './debian-index.ts';
-import { type DebianPackage, fingerprint, type Lock, readLock, requireFresh, wantsLockedOnly } from './lock-file.ts';
+import {
+  type DebianPackage,
+  fingerprint,
+  type Lock,
+  type LockedPackage,
+  readLock,
+  requireFresh,
+  wantsLockedOnly,
+} from './lock-file.ts';
 import { type DebianSet, type DebianSetName, debianSets } from './wanted.ts';
 
 type Log = (line: string) => void;
@@ -13,6 +21,7 @@ type Log = (line: string) => void;
 /** The downloaded packages of a set. */
 export interface FetchedSet {
   readonly suite: DebianSet['suite'];
+  readonly packages: readonly LockedPackage[];
   readonly files: readonly string[];
   /** Changes when the content of a file does, so it can name a folder of the cache. */
   readonly key: string;
@@ -61,7 +70,7 @@ export class DebianInputs {
   }
 
   /** Finds or downloads the files of packages. @throws MissingInputError */
-  async download(packages: readonly DebianPackage[]): Promise<readonly string[]> {
+  async download(packages: readonly LockedPackage[]): Promise<readonly string[]> {
     const archives = await this.#options.archives();
     const cache = join(this.#options.cache, 'downloads');
     const waiting = packages.flatMap((owner) => owner.files.map((file) => ({ owner, file })));
@@ -79,10 +88,10 @@ export class DebianInputs {
 
   async #fetch(name: string, architecture: string, log: Log): Promise<FetchedSet> {
     const { set, packages } = this.#locked(name, architecture);
-    const get = async (chosen: readonly DebianPackage[]): Promise<FetchedSet> => {
+    const get = async (chosen: readonly LockedPackage[]): Promise<FetchedSet> => {
       const progress = setInterval(() => log(`Debian ${set.suite}: downloading ${name} (once) …`), 15_000);
       const files = await this.download(chosen).finally(() => clearInterval(progress));
-      return { suite: set.suite, files, key: contentKey(chosen) };
+      return { suite: set.suite, packages: chosen, files, key: contentKey(chosen) };
     };
     let substitute = this.#recorded(name, architecture);
     if (substitute === undefined) {
@@ -90,7 +99,9 @@ export class DebianInputs {
         return await get(packages);
       } catch (error) {
         if (!(error instanceof MissingInputError)) throw error;
-        if (this.#options.isLockedOnly) throw new MissingInputError(`${name}: ${error.message}. ${cure}`);
+        // Debian's version could lack the fixes for which the set takes a project's own release.
+        if (this.#options.isLockedOnly || set.upstream)
+          throw new MissingInputError(`${name}: ${error.message}. ${cure}`);
         substitute = await this.#findSubstitute(name, architecture, error);
       }
     }
@@ -110,7 +121,7 @@ export class DebianInputs {
     this.#index ??= this.#options.archives().then((archives) => new DebianIndex(archives));
     try {
       const packages = Object.values((await (await this.#index).resolve(set, architecture)).packages);
-      const label = (each: DebianPackage): string => `${each.name} ${each.version}`;
+      const label = (each: LockedPackage): string => `${each.name} ${each.version}`;
       const changed = packages.map(label).filter((each) => !locked.map(label).includes(each));
       const message = `using ${changed.join(', ') || 'the same versions from other files'} instead of the locked packages`;
       return { message: `${message}, because ${missing.message}`, packages };
@@ -122,7 +133,7 @@ export class DebianInputs {
     }
   }
 
-  #locked(name: string, architecture: string): { set: DebianSet; packages: readonly DebianPackage[] } {
+  #locked(name: string, architecture: string): { set: DebianSet; packages: readonly LockedPackage[] } {
     const { lock, sets } = this.#options;
     const key = `${name}/${architecture}`;
     const { packages } = requireFresh(key, sets[name], lock.debianSets[key]);
@@ -142,11 +153,11 @@ export class DebianInputs {
 
 const cure = 'Set DEBIAN_FILES to a folder that has this file, or run "make lock" and test the newer packages';
 
-const contentKey = (packages: readonly DebianPackage[]): string =>
+const contentKey = (packages: readonly LockedPackage[]): string =>
   fingerprint(packages.flatMap(({ files }) => files.map(({ sha256 }) => sha256)).sort());
 
 /** @throws Error when the lock has no package with that key */
-export function lockedPackage(lock: Lock, key: string): DebianPackage {
+export function lockedPackage(lock: Lock, key: string): LockedPackage {
   const found = lock.debianPackages[key];
   if (found === undefined) throw new Error(`tools/lock/inputs.lock lacks ${key}; run "make lock"`);
   return found;

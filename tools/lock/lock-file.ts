@@ -18,6 +18,17 @@ export interface DebianPackage {
   readonly files: readonly ArchiveFile[];
 }
 
+/** A project's own release archive, in the place of a source package. Its one file is named `NAME-VERSION.tar.*`. */
+export interface UpstreamPackage {
+  readonly name: string;
+  readonly version: string;
+  readonly archive: 'upstream';
+  readonly url: string;
+  readonly files: readonly [ArchiveFile];
+}
+
+export type LockedPackage = DebianPackage | UpstreamPackage;
+
 /** What one list of wanted.ts was resolved to. */
 export interface LockedSet {
   /** The {@link fingerprint} of the list. */
@@ -40,7 +51,7 @@ export interface Lock {
   /** By `NAME/ARCHITECTURE`. */
   readonly debianSets: Readonly<Record<string, LockedSet>>;
   /** By `NAME_VERSION_ARCHITECTURE`; the architecture of a source package is `source`. */
-  readonly debianPackages: Readonly<Record<string, DebianPackage>>;
+  readonly debianPackages: Readonly<Record<string, LockedPackage>>;
 }
 
 export const lockPath = new URL('inputs.lock', import.meta.url);

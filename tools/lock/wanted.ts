@@ -1,6 +1,12 @@
 // What the project takes from other projects. "make lock" resolves these lists to versions and checksums, in inputs.lock.
 import { testedKubernetes } from '../../src/kube/releases.ts';
 
+/** A release of a project, as that project publishes it: a tar archive with one top folder. */
+export interface UpstreamRelease {
+  readonly version: string;
+  readonly url: string;
+}
+
 /** Packages of one Debian release that are used together. */
 export interface DebianSet {
   readonly suite: 'bookworm' | 'trixie' | 'sid';
@@ -9,6 +15,8 @@ export interface DebianSet {
   readonly dependencies?: RegExp | 'all';
   /** Whether the names are those of source packages. */
   readonly isSource?: boolean;
+  /** The source packages that come from their own projects instead of Debian, by name. */
+  readonly upstream?: Readonly<Record<string, UpstreamRelease>>;
   /** Whether a release is made of it. Binary packages are then locked for both architectures, with their sources. */
   readonly isReleased?: boolean;
   /** How the versions of some packages must begin. */

@@ -1,7 +1,7 @@
 // The Debian packages that an image lists, as components of the bill of materials.
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parseStanzas, sourceKeysOf } from '../debian-control.ts';
+import { parseStanzas, type Stanza, sourceKeysOf } from '../debian-control.ts';
 import { docFolder, statusFolder } from '../image-packages.ts';
 import type { Component } from './component.ts';
 
@@ -23,7 +23,9 @@ export async function debianComponents(root: string): Promise<ReadonlyMap<string
     const component: Component = {
       name,
       version,
-      purl: `pkg:deb/debian/${encodeURIComponent(name)}@${encodeURIComponent(version)}?${qualifiers}`,
+      purl:
+        upstreamPurl(stanza) ??
+        `pkg:deb/debian/${encodeURIComponent(name)}@${encodeURIComponent(version)}?${qualifiers}`,
       licenses: licencesIn(await read(copyright)).map((each) => ({ license: { name: each } })),
       properties: sourceKeysOf(stanza).map((value) => ({ name: sourceProperty, value })),
     };
@@ -31,6 +33,13 @@ export async function debianComponents(root: string): Promise<ReadonlyMap<string
       owners.set(md5, component);
   }
   return owners;
+}
+
+/** Debian's security notices do not apply to what was compiled from a project's own release, so that is no package of Debian. */
+function upstreamPurl(stanza: Stanza): string | undefined {
+  const { Package: name, 'Upstream-Version': version, 'Upstream-Url': url, 'Upstream-Sha256': sha256 } = stanza;
+  if (url === undefined) return undefined;
+  return `pkg:generic/${name}@${version}?checksum=sha256:${sha256}&download_url=${encodeURIComponent(url)}`;
 }
 
 /** The licences of a copyright file, by Debian's names. Of a file in free text, only references to the common licences can be read. */

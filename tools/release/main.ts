@@ -7,14 +7,13 @@ import { run } from '../command.ts';
 import { bundleCommand } from '../command-bundle.ts';
 import { sha256Of } from '../download.ts';
 import { writeImageIndex } from '../image-index.ts';
-import { debianInputs, lockedPackage } from '../lock/debian.ts';
+import { debianInputs } from '../lock/debian.ts';
 import { readLock } from '../lock/lock-file.ts';
 import { imageNodeVersion } from '../node-binary.ts';
 import { releasedImages, useCompiledOvn } from '../released-images.ts';
 import { krewManifest, releaseNotes, writeChart, writePlugin } from './archives.ts';
-import { sourceProperty } from './debian-components.ts';
 import { type Artifact, billOfMaterials, imageComponents, npmComponents } from './sbom.ts';
-import { writeSources } from './sources.ts';
+import { sourcesOf, writeSources } from './sources.ts';
 
 const { version } = packageFile;
 const [folder = 'dist/release'] = process.argv.slice(2);
@@ -56,10 +55,8 @@ for (const [target, { build }] of Object.entries(releasedImages)) {
   contents.set(name, [...minified, ...found.flat()]);
 }
 
-const properties = [...contents.values()].flat().flatMap((component) => component.properties ?? []);
-const sourceKeys = new Set(properties.filter(({ name }) => name === sourceProperty).map(({ value }) => value));
 const sources = await debianInputs()
-  .download([...sourceKeys].map((key) => lockedPackage(readLock(), key)))
+  .download(sourcesOf([...contents.values()].flat(), readLock()))
   .catch((error: unknown) => {
     console.error(
       `make release: a source is missing: ${error}. Set DEBIAN_FILES to a folder that has it, or use another mirror`,

@@ -5,8 +5,18 @@ import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from '../command.ts';
 import { neutralTar } from '../image-archive.ts';
-import { lockPath } from '../lock/lock-file.ts';
+import { lockedPackage } from '../lock/debian.ts';
+import { type Lock, type LockedPackage, lockPath } from '../lock/lock-file.ts';
 import { ovnRecipe } from '../ovn-source/build.ts';
+import type { Component } from './component.ts';
+import { sourceProperty } from './debian-components.ts';
+
+/** The source packages and release archives from which these components were built. @throws Error when the lock lacks one */
+export function sourcesOf(components: readonly Component[], lock: Lock): readonly LockedPackage[] {
+  const properties = components.flatMap((component) => component.properties ?? []);
+  const keys = new Set(properties.filter(({ name }) => name === sourceProperty).map(({ value }) => value));
+  return [...keys].map((key) => lockedPackage(lock, key));
+}
 
 /** Packs the files of source packages into the folder `sources` of an archive, with the lock and the script that compiles OVN. */
 export async function writeSources(file: string, sources: readonly string[]): Promise<void> {

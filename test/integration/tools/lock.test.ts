@@ -35,6 +35,10 @@ describe('the lock', function () {
     return (await Promise.all(files.map((file) => readFile(file, 'utf8')))).sort();
   };
   const released = (name: string): Promise<readonly string[]> => fetched(name, inputs(true));
+  const dayOf = (key: string): string | undefined => {
+    const found = lockedPackage(lock, key);
+    return 'day' in found ? found.day : undefined;
+  };
 
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'subnetes-lock-'));
@@ -58,7 +62,7 @@ describe('the lock', function () {
   });
 
   it("finds a dropped version in the snapshot of its day, or among a release's sources", async () => {
-    const { day } = lockedPackage(lock, 'ovn_26.03.1_all');
+    const day = dayOf('ovn_26.03.1_all');
     const pool = join(folder, 'debian/pool/sid');
     await cp(join(pool, 'ovn_26.03.1.deb'), join(folder, `snapshots/debian/${day}T235959Z/pool/sid/ovn_26.03.1.deb`));
     await cp(join(pool, 'ovn_26.03.1.dsc'), join(folder, 'files/ovn_26.03.1.dsc'));
@@ -67,9 +71,7 @@ describe('the lock', function () {
   });
 
   it("records the day of each archive's lists, and not that of the clock", () => {
-    const days = ['ovn_26.03.1_source', 'ovn_25.03.0_all', 'libssl_3.5.10+u1_all'].map(
-      (key) => lockedPackage(lock, key).day,
-    );
+    const days = ['ovn_26.03.1_source', 'ovn_25.03.0_all', 'libssl_3.5.10+u1_all'].map(dayOf);
     assert.deepEqual(days, ['20250102', '20250102', '20250203']);
   });
 
