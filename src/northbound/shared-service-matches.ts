@@ -4,14 +4,14 @@ import { defaultName } from '../api/index.ts';
 import { type PodSetFacts, podSetKey } from '../model/policies/pod-sets.ts';
 import { serviceLinkName } from '../model/port-names.ts';
 import { type Family, parseAddress } from '../net/address.ts';
-import { networkOfOne, overlaps, parseCidr, without } from '../net/cidr.ts';
-import { clientAliasRanges } from '../net/internal-ranges.ts';
+import { type Cidr, networkOfOne, overlaps, parseCidr, without } from '../net/cidr.ts';
+import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
 import { cableOf } from '../net/link-addresses.ts';
 import { sharesServices, sharingVpcs } from '../topology/addressing/service-links.ts';
 import { nodeLinkNumber } from '../topology/claims/node-link-numbers.ts';
 import { hasAny } from '../topology/policies/node-blocks.ts';
 import { isOn, setsOfPod } from '../topology/policies/pod-set-members.ts';
-import { relaysOf } from '../topology/services/relay-ports.ts';
+import { relayPortRanges, relaysOf } from '../topology/services/relay-ports.ts';
 import { clientsOfVpc } from '../topology/services/shared-services.ts';
 import { concerns } from './cluster-service-matches.ts';
 import type { MatchPeer, PolicyView, Traffic, TrafficMatch } from './policy-view.ts';
@@ -40,6 +40,31 @@ export function relayMatches(view: PolicyView, traffic: Traffic, own: string): r
     });
   });
 }
+
+/**
+ * Whether the ordinary match of a rule must leave out {@link relayRanges}, so that only {@link relayMatches} decides about shared Services. Otherwise
+ * a range such as 0.0.0.0/0, or a range of ports, would match the relay of an endpoint that the rule is not about. A rule that denies keeps
+ * these ranges, because they also hold addresses of the node.
+ */
+export function mustSkipRelays({ world, vpc }: PolicyView, { direction, peers, ports }: Traffic): boolean {
+  if (direction !== 'egress' || vpc !== defaultName) return false;
+  const { first, last } = relayPortRanges.sharedServices;
+  const hasRelayPort = ports.some(
+    ({ port, endPort }) => typeof port === 'number' && port <= last && first <= (endPort ?? port),
+  );
+  const hasAllPorts = ports.length === 0 || ports.some(({ port }) => port === undefined);
+  const hasRelayAddress = peers.some(
+    (peer) =>
+      'networks' in peer &&
+      !peer.denies &&
+      peer.networks.some((each) => relayRanges.some((range) => overlaps(each, range))),
+  );
+  const matchesRelays = peers.length === 0 ? hasRelayPort : hasRelayAddress && (hasRelayPort || hasAllPorts);
+  return matchesRelays && world.derive(sharingVpcs, '').length > 0;
+}
+
+/** The ranges that hold the addresses of all relays. */
+export const relayRanges: readonly Cidr[] = Object.values(internalRanges.nodeCables).map((text) => parseCidr(text)!);
 
 /** For an ingress rule in a Vpc that shares Services: the aliases of the clients that are in a set of pods. */
 export function clientAliases({ world, vpc }: PolicyView, set: PodSetFacts, family: Family): readonly string[] {

@@ -145,6 +145,31 @@ describe('private Vpcs through the nodes, with other features', function () {
     await cluster.kubectl('-n', 'ingress', 'delete', 'networkpolicy', 'red');
   });
 
+  it('keep a shared Service closed to an egress rule that only covers its relay', async () => {
+    const { client, red } = scene;
+    const privateRanges = [
+      { cidr: '0.0.0.0/0', except: ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'] },
+      { cidr: '::/0', except: ['fd00::/16'] },
+    ];
+    const toWho = { to: [namespaceNamed('red')], ports: [{ port: ports.who }] };
+    for (const rule of [
+      { to: privateRanges.map((ipBlock) => ({ ipBlock })) },
+      { ports: [{ port: 10_000, endPort: 32_767 }] },
+    ]) {
+      const egress = [rule, toWho];
+      await cluster.apply(networkPolicy('ingress', 'wide', { podSelector: {}, policyTypes: ['Egress'], egress }));
+      for (const address of red.clusterIPs)
+        await untilBlocked(
+          JSON.stringify(rule),
+          30,
+          tcp(client.from, address, ports.name),
+          tcp(client.from, address, ports.who),
+        );
+      await cluster.kubectl('-n', 'ingress', 'delete', 'networkpolicy', 'wide');
+      await untilAnswers(client.from, red.clusterIPs, ports.name, 'red');
+    }
+  });
+
   it('move UDP flows to another endpoint when theirs is removed', async () => {
     const { outside, client, blue, addressesOf } = scene;
     const untilFlowsGet = async (name: string) => {

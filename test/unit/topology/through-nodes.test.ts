@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { openedSubnets } from '../../../operator/cli/install/opened-subnets.ts';
 import { throughNodesView } from '../../../src/explain/features/through-nodes.ts';
-import { isInRanges } from '../../../src/net/cidr.ts';
+import { isInRanges, parseCidr } from '../../../src/net/cidr.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { closedDoors } from '../../../src/preview/doors.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
@@ -128,6 +128,51 @@ describe('a private Vpc through the nodes', () => {
     const known = history.now.world.derive(udpEndpoints, '').get('red/web') ?? [];
     assert.equal(new Set(inOvn).size, 2);
     assert.deepEqual(new Set(known.map(({ endpoint }) => `${endpoint.address}:${endpoint.port}`)), new Set(inOvn));
+  });
+
+  describe("judges a client's egress to a shared Service by the endpoint", () => {
+    const sharing = () => {
+      const before = start().apply('Pod ingress/proxy {nodeName: n1}', web('red', 'ClusterIP'));
+      return before.apply(
+        `Vpc red {${shared}}`,
+        `EndpointSlice red/web with {labels: {kubernetes.io/service-name: web}, addressType: IPv4, ports: [{port: 80}],
+          endpoints: [{addresses: [${before.status('IP/red/web').ipv4}], targetRef: {kind: Pod, namespace: red, name: web}}]}`,
+      );
+    };
+    const policy = (rule: string) =>
+      `NetworkPolicy ingress/out {podSelector: {}, policyTypes: [Egress], egress: [{${rule}}]}`;
+    const group = (rule: string) => `SecurityGroup ingress/out {podSelector: {}, egress: [{name: out, ${rule}}]}`;
+    const cluster = (action: string, network: string) =>
+      `ClusterNetworkPolicy out {tier: Admin, priority: 1, subject: {namespaces: {matchLabels: {kubernetes.io/metadata.name: ingress}}}, egress: [{action: ${action}, to: [{networks: [${network}]}]}]}`;
+
+    /** How the ACLs of an object cover the relays: by a range, by the relay of the endpoint, or not at all. */
+    function coverage(object: string): string {
+      const matches = sharing()
+        .apply(object)
+        .rows(object.split(' ', 2).join('/'), 'ACL')
+        .map(({ columns }) => String(columns.match));
+      assert.ok(matches.length > 0, 'the rule has ACLs');
+      const networks = matches
+        .flatMap((match) => match.match(/[\da-f.:]+\/\d+/g) ?? [])
+        .map((text) => parseCidr(text)!);
+      const isWide = ['169.254.64.2', 'fdc7:9b1e:5ad2:2::2'].some((address) => isInRanges(networks, address));
+      if (isWide || matches.some((match) => /&& ip( |$)/.test(match))) return 'range';
+      return matches.some((match) => /ip4\.dst == 169\.254\./.test(match)) ? 'relay' : 'none';
+    }
+
+    for (const [what, object, expected] of [
+      ['the Internet only', policy('to: [{ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8]}}]'), 'none'],
+      ['the IPv6 Internet only', policy('to: [{ipBlock: {cidr: "::/0", except: ["fd00::/16"]}}]'), 'none'],
+      ['every address', policy('to: [{ipBlock: {cidr: 0.0.0.0/0}}]'), 'relay'],
+      ['high ports', policy('ports: [{port: 1024, endPort: 65535}]'), 'none'],
+      ['all ports by number', policy('ports: [{port: 1, endPort: 65535}]'), 'relay'],
+      ['everything', policy(''), 'range'],
+      ['a SecurityGroup for link-local addresses', group('peers: [{cidr: 169.254.0.0/16}]'), 'none'],
+      ['Accept', cluster('Accept', '128.0.0.0/1'), 'none'],
+      ['Pass', cluster('Pass', '128.0.0.0/1'), 'none'],
+      ['Deny', cluster('Deny', '128.0.0.0/1'), 'range'],
+    ] as const)
+      it(what, () => assert.equal(coverage(object), expected));
   });
 
   it('gives a claim only what its class grants', () => {
