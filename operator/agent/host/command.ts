@@ -36,6 +36,8 @@ export type CommandOptions = {
   readonly env?: Readonly<Record<string, string>>;
   /** How much it may print, if that is less than usual. */
   readonly maxBytes?: number;
+  /** Whether nobody reads its standard output, which may then have any length. */
+  readonly discardsOutput?: true;
   /** Ends it (SIGTERM) when it fires. */
   readonly signal?: AbortSignal;
 };
@@ -59,10 +61,10 @@ export function runCommand(file: string, args: readonly string[], options: Comma
     const command = withChosenNft([file, ...args]);
     const [program = file, ...words] = command;
     // Each pipe is a socket and a stream, a noticeable part of what a short program costs.
-    const child =
-      input === undefined
-        ? spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'], env })
-        : spawn(program, words, { env });
+    const child = spawn(program, words, {
+      stdio: [input === undefined ? 'ignore' : 'pipe', options.discardsOutput ? 'ignore' : 'pipe', 'pipe'],
+      env,
+    });
     const onAbort = () => child.kill('SIGTERM');
     const output = { stdout: [] as Buffer[], stderr: [] as Buffer[], size: 0 };
     const keep = (stream: 'stdout' | 'stderr') => (chunk: Buffer) => {
@@ -70,8 +72,8 @@ export function runCommand(file: string, args: readonly string[], options: Comma
       if (output.size > maxBytes) child.kill('SIGKILL');
       else output[stream].push(chunk);
     };
-    child.stdout.on('data', keep('stdout'));
-    child.stderr.on('data', keep('stderr'));
+    child.stdout?.on('data', keep('stdout'));
+    child.stderr?.on('data', keep('stderr'));
     child.stdin?.on('error', () => undefined); // it ended without reading all: its status tells why
     child.on('error', (error) => {
       signal?.removeEventListener('abort', onAbort);

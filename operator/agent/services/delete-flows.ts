@@ -8,11 +8,16 @@ const MOST_RUNS = 50;
  * @param enter the command that enters another network namespace
  * @throws CommandError
  */
-export async function deleteFlows(filter: readonly string[], enter: readonly string[] = []): Promise<void> {
+export async function deleteFlows(
+  filter: readonly string[],
+  enter: readonly string[] = [],
+  signal?: AbortSignal,
+): Promise<void> {
   const [program = '', ...args] = [...enter, 'conntrack', '-D', ...filter];
   for (let runs = 1; ; runs++) {
     try {
-      await runCommand(program, args);
+      // It prints each entry that it deletes.
+      await runCommand(program, args, { discardsOutput: true, ...(signal && { signal }) });
       return;
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;

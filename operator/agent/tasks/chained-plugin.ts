@@ -6,7 +6,7 @@ import { markedNamespaces } from '../../../src/node/pods/beside.ts';
 import { ChainedSandboxes } from '../beside/chained-sandboxes.ts';
 import { DropIns } from '../beside/drop-ins.ts';
 import { EndedSandboxes } from '../beside/ended-sandboxes.ts';
-import { rememberSetting } from '../beside/original-settings.ts';
+import { rememberSetting } from '../host/original-settings.ts';
 import type { StoreAssignments } from '../pods/assignments.ts';
 import { CniServer } from '../pods/cni-server.ts';
 import type { PodSandboxes } from '../pods/sandboxes.ts';

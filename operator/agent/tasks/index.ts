@@ -4,6 +4,7 @@ import type { Core, Task } from '../task.ts';
 import { bgp } from './bgp.ts';
 import { blockedReplies } from './blocked-replies.ts';
 import { borderKey, borderSessions } from './border.ts';
+import { closedConnections } from './closed-connections.ts';
 import { databaseFacts } from './database-facts.ts';
 import { domainNames } from './domain-names.ts';
 import { encryption } from './encryption.ts';
@@ -66,6 +67,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   guestArrivals,
   outsideBytes,
   neighbourTables,
+  closedConnections,
   podMtu,
   pods,
 ];

@@ -3,23 +3,20 @@
  * zone. Its default limit would also hit Gateways and the node's own port. OVN's `ct-zone-limit` needs 24.09, and is one number for all nodes.
  *
  * To count a limited zone, the kernel walks a list of its connections (nf_conncount), which makes new ones slow in a busy pod. So unless a
- * limit is given, pods have one only while the table is nearly full. It counts the connections that begin after it was set.
+ * limit is given, pods have one only while the table is nearly full. It counts the connections that begin after it was set, and no
+ * closed ones: connections/closed-connections.ts deals with those.
  */
-import { readFileSync } from 'node:fs';
 import type { ZoneLimits } from '../../../../src/kernel/objects.ts';
+import { measures, TABLE_POLL_MS, tableUse } from '../../connections/table-use.ts';
 import { askSwitch } from '../../host/control-socket.ts';
-import { ignoreMissing } from '../../host/sysctl.ts';
 import type { Driver, Step } from '../driver.ts';
 import type { Place } from '../place.ts';
 
-/** Milliseconds between two readings of the table's counter. They start no process. */
-const POLL_MS = 500;
-
 /**
- * Shares of the table: from which limits begin, below which they end, and what a pod may add meanwhile. A connection that leaves through the
- * node has two more entries in the node's zones, so one pod fills the table to 89 % at most.
+ * The share of the table that a pod may add while limits apply. A connection that leaves through the node has two more entries in the node's
+ * zones, so one pod fills the table to 89 % at most.
  */
-const shares = { begin: 0.7, end: 0.6, ofPod: 1 / 16 } as const;
+const SHARE_OF_POD = 1 / 16;
 
 /** The driver of these limits. */
 export class ZoneLimitDriver implements Driver<ZoneLimits> {
@@ -51,7 +48,7 @@ export class ZoneLimitDriver implements Driver<ZoneLimits> {
     const limit = object.limit ?? limitByUse(this.#isLimited || zones.some((zone) => present.has(zone)));
     this.#isLimited = limit > 0;
     if (object.limit === undefined)
-      this.#poll = setInterval(() => limitByUse(limit > 0) !== limit && this.#onDoubt?.(), POLL_MS).unref();
+      this.#poll = setInterval(() => limitByUse(limit > 0) !== limit && this.#onDoubt?.(), TABLE_POLL_MS).unref();
     for (const value of [limit, ...zones.map((zone) => present.get(zone))]) if (value) this.#values.add(value);
     const limited = limit === 0 ? [] : zones;
     const wrong = limited.filter((zone) => present.get(zone) !== limit).map((zone) => `zone=${zone},limit=${limit}`);
@@ -72,11 +69,7 @@ export class ZoneLimitDriver implements Driver<ZoneLimits> {
 
 /** The limit that follows from how full the table is; 0 for none. */
 function limitByUse(isLimited: boolean): number {
-  const read = (name: string): number => Number(readFileSync(`/proc/sys/net/netfilter/nf_conntrack_${name}`, 'utf8'));
-  try {
-    const size = read('max');
-    return read('count') >= size * (isLimited ? shares.end : shares.begin) ? Math.floor(size * shares.ofPod) : 0;
-  } catch (error) {
-    return ignoreMissing(error) ?? 0;
-  }
+  const use = tableUse();
+  const { begin, end } = measures.podLimits;
+  return use && use.share >= (isLimited ? end : begin) ? Math.floor(use.size * SHARE_OF_POD) : 0;
 }

@@ -1,8 +1,8 @@
-/** Remembers the sysctls that the agent changes, so that the uninstallation can restore them. The file is in /run: a reboot resets both. */
+/** Remembers the sysctls that the agent changes, so that they can be restored. The file is in /run: a reboot resets both. */
 import { existsSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Log } from '../../../src/log.ts';
-import { ignoreMissing, setSysctl } from '../host/sysctl.ts';
+import { ignoreMissing, setSysctl } from './sysctl.ts';
 
 interface Original {
   /** The values by path below /proc/sys/net: first the setting itself, then those that change with it. */
@@ -21,6 +21,11 @@ const fileIn = (folder: string): string => join(folder, 'original-settings.json'
 
 const readOriginals = (folder: string): Readonly<Record<string, Original>> =>
   existsSync(fileIn(folder)) ? JSON.parse(readFileSync(fileIn(folder), 'utf8')) : {};
+
+function writeOriginals(folder: string, originals: Readonly<Record<string, Original>>): void {
+  writeFileSync(`${fileIn(folder)}.new`, JSON.stringify(originals));
+  renameSync(`${fileIn(folder)}.new`, fileIn(folder));
+}
 
 function readSetting(path: string): number | undefined {
   try {
@@ -56,11 +61,24 @@ export function rememberSetting(folder: string, setting: string, log: Log): void
     if (originals[path]) return;
     const values = Object.fromEntries([path, ...dependentsOf(path)].map((each) => [each, readSetting(each)]));
     const original = { values, ...(switches[path] && { routed: routedInterfaces(path) }) };
-    writeFileSync(`${fileIn(folder)}.new`, JSON.stringify({ ...originals, [path]: original }));
-    renameSync(`${fileIn(folder)}.new`, fileIn(folder));
+    writeOriginals(folder, { ...originals, [path]: original });
   } catch (error) {
-    log.warn('cannot remember a setting, so the uninstallation will not restore it', { setting, error });
+    log.warn('cannot remember a setting, so it will not be restored', { setting, error });
   }
+}
+
+/**
+ * Restores one remembered setting, and forgets it. A value that somebody else has set meanwhile stays.
+ * @param path below /proc/sys/net
+ * @param written the agent's value
+ */
+export async function undoSetting(folder: string, path: string, written: number): Promise<void> {
+  const original = readOriginals(folder)[path];
+  if (!original) return;
+  const value = original.values[path];
+  if (value !== undefined && readSetting(path) === written) await setSysctl(path, value);
+  const { [path]: _undone, ...others } = readOriginals(folder);
+  writeOriginals(folder, others);
 }
 
 /** To be called when the agent's own interfaces are gone. Forwarding stays on if the other plugin may have begun to rely on it. */
