@@ -820,7 +820,7 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
+                      description: A counter that increases with each change of the encryption phase, the keys or the encapsulation. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
                       minimum: 0
                     generations:
                       type: array
@@ -881,6 +881,24 @@ spec:
                           - nodes
                           - reason
                       x-kubernetes-list-type: atomic
+                    encapsulation:
+                      type: string
+                      description: The encapsulation that the nodes use. It follows spec.encapsulation when every node drops unencrypted packets of the new one.
+                      enum:
+                        - Geneve
+                        - VXLAN
+                    nextEncapsulation:
+                      type: string
+                      description: The encapsulation that the nodes are preparing for. They drop its unencrypted packets, and do not use it yet.
+                      enum:
+                        - Geneve
+                        - VXLAN
+                    previousEncapsulation:
+                      type: string
+                      description: The encapsulation that the nodes are leaving. They drop its unencrypted packets until no tunnel uses it.
+                      enum:
+                        - Geneve
+                        - VXLAN
                   required:
                     - phase
                     - revision

@@ -385,6 +385,20 @@ spec:
                       type: string
                       description: Why the node cannot encrypt, or what failed.
                       maxLength: 1024
+                    encapsulations:
+                      type: array
+                      description: The cluster's encapsulation as the node last saw it, and during a change the other one too. The controller continues from here if the NetworkConfig loses its status.
+                      maxItems: 2
+                      items:
+                        type: string
+                        enum:
+                          - Geneve
+                          - VXLAN
+                      x-kubernetes-list-type: atomic
+                    tunnelRevision:
+                      type: integer
+                      description: During a change of the encapsulation, the NetworkConfig's status.encryption.revision at which the node has completed its step.
+                      minimum: 0
                 hybridOverlay:
                   type: object
                   description: The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.

@@ -1430,6 +1430,16 @@ export const reasonEntries = [
     cure: 'Remove the cause that the message names, for example a route of another program or a missing kernel module.',
   },
   {
+    reason: 'EncapsulationPending',
+    type: 'Ready',
+    status: 'False',
+    kinds: ['NetworkConfig'],
+    endedBy: 'time',
+    traits: ['needsCure'],
+    meaning: 'The tunnels keep their encapsulation until every node drops unencrypted packets of the new one.',
+    cure: 'If this state lasts, start the agents of the nodes that the message names, or delete the Nodes that are gone for good.',
+  },
+  {
     reason: 'EncryptionPending',
     type: 'Ready',
     status: 'False',

@@ -3,7 +3,13 @@ import { rotateKeysAnnotation } from '../api/group.ts';
 import type { NetworkConfig, NetworkConfigEncryption } from '../api/index.ts';
 
 /** What the controller has decided, and what agents follow. The counts of the status are left out: they change no node. */
-export type EncryptionState = Omit<NetworkConfigEncryption, 'pairs' | 'failing'>;
+export type EncryptionState = Omit<NetworkConfigEncryption, 'pairs' | 'failing' | EncapsulationField> &
+  Partial<EncapsulationState>;
+
+type EncapsulationField = 'encapsulation' | 'nextEncapsulation' | 'previousEncapsulation';
+
+/** How far a change of the encapsulation is. Writing `undefined` removes a field from the status. */
+export type EncapsulationState = { readonly [field in EncapsulationField]: NetworkConfigEncryption[field] | undefined };
 
 /** A step of switching encryption on or off. */
 export type Phase = EncryptionState['phase'];

@@ -10,6 +10,9 @@ export const tunnelOverhead: Readonly<Record<'Geneve' | 'VXLAN', Readonly<Record
   VXLAN: { ipv4: 50, ipv6: 70 },
 };
 
+/** How the tunnels between nodes wrap packets. */
+export type Encapsulation = 'Geneve' | 'VXLAN';
+
 /** The UDP port of each encapsulation. */
 export const tunnelPorts = { Geneve: 6081, VXLAN: 4789 } as const;
 

@@ -22,7 +22,8 @@ export class EncryptedCluster {
   readonly pods: readonly RunningPod[];
   readonly wire: Wire;
 
-  private constructor(cluster: Cluster, pods: readonly RunningPod[], wire: Wire) {
+  /** Starts no traffic. */
+  constructor(cluster: Cluster, pods: readonly RunningPod[], wire: Wire) {
     this.cluster = cluster;
     this.pods = pods;
     this.wire = wire;

@@ -10314,6 +10314,20 @@ spec:
                       type: string
                       description: Why the node cannot encrypt, or what failed.
                       maxLength: 1024
+                    encapsulations:
+                      type: array
+                      description: The cluster's encapsulation as the node last saw it, and during a change the other one too. The controller continues from here if the NetworkConfig loses its status.
+                      maxItems: 2
+                      items:
+                        type: string
+                        enum:
+                          - Geneve
+                          - VXLAN
+                      x-kubernetes-list-type: atomic
+                    tunnelRevision:
+                      type: integer
+                      description: During a change of the encapsulation, the NetworkConfig's status.encryption.revision at which the node has completed its step.
+                      minimum: 0
                 hybridOverlay:
                   type: object
                   description: The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.
@@ -12057,7 +12071,7 @@ spec:
                         - Stopping
                     revision:
                       type: integer
-                      description: A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
+                      description: A counter that increases with each change of the encryption phase, the keys or the encapsulation. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
                       minimum: 0
                     generations:
                       type: array
@@ -12118,6 +12132,24 @@ spec:
                           - nodes
                           - reason
                       x-kubernetes-list-type: atomic
+                    encapsulation:
+                      type: string
+                      description: The encapsulation that the nodes use. It follows spec.encapsulation when every node drops unencrypted packets of the new one.
+                      enum:
+                        - Geneve
+                        - VXLAN
+                    nextEncapsulation:
+                      type: string
+                      description: The encapsulation that the nodes are preparing for. They drop its unencrypted packets, and do not use it yet.
+                      enum:
+                        - Geneve
+                        - VXLAN
+                    previousEncapsulation:
+                      type: string
+                      description: The encapsulation that the nodes are leaving. They drop its unencrypted packets until no tunnel uses it.
+                      enum:
+                        - Geneve
+                        - VXLAN
                   required:
                     - phase
                     - revision

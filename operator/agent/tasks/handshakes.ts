@@ -1,11 +1,13 @@
 /** Reads the WireGuard devices, because the kernel announces no handshake: often after a change, and every ten seconds otherwise. */
 import { encryptionTables, generationOfDevice, guardTable } from '../../../src/kernel/marks.ts';
 import type { KernelObject } from '../../../src/kernel/objects.ts';
+import { tunnelEncapsulations } from '../../../src/kernel/switch-tunnels.ts';
 import type { SeenWireGuard } from '../../../src/kernel/wireguard.ts';
 import type { Log } from '../../../src/log.ts';
 import type { EncryptionState } from '../../../src/model/encryption.ts';
 import { deviceOfGeneration, deviceOwner, routesOwner } from '../../../src/node/encryption/kernel.ts';
 import { handshakeKey, type WireGuardFacts } from '../../../src/node/facts.ts';
+import { guardOwner } from '../../../src/node/host/tunnel-guard.ts';
 import { equal } from '../../../src/store/equal.ts';
 import { newestGeneration } from '../../../src/topology/encryption/state.ts';
 import { CommandError } from '../host/command.ts';
@@ -96,7 +98,7 @@ export class Handshakes {
     const state = this.#state;
     if (!state) return;
     const { kernel, onFacts } = this.#options;
-    await kernel.settled(routesOwner);
+    await Promise.all([kernel.settled(routesOwner), kernel.settled(guardOwner)]);
     const network = await readNetwork();
     const devices = new Map<number, SeenWireGuard>();
     for (const generation of state.generations) {
@@ -115,6 +117,7 @@ export class Handshakes {
       isEnding &&
       (network.routes.some(({ table }) => Number(table) === encryptionTables.closed) ||
         (await ourTables()).includes(`inet ${guardTable}`));
+    const hasLeftPrevious = await hasLeft(state);
     if (!this.#state) return;
     const { handshakes, working } = pathsOf(devices, routes);
     const keys = new Map(
@@ -122,9 +125,11 @@ export class Handshakes {
     );
     const reached = this.#withGrace(working, state.phase === 'Enforced');
     const stalled = this.#stalled(state.generations.length > 1 ? devices.get(newestGeneration(state)) : undefined);
-    onFacts({ revision: state.revision, keys, handshakes, routes, reached, stalled, isClosed });
+    onFacts({ revision: state.revision, keys, handshakes, routes, reached, stalled, isClosed, hasLeftPrevious });
     const peers = [...devices.values()].reduce((sum, device) => sum + device.peers.size, 0);
-    this.#schedule(handshakes.size < peers || isEnding);
+    this.#schedule(
+      handshakes.size < peers || isEnding || (state.previousEncapsulation !== undefined && !hasLeftPrevious),
+    );
     await this.#repair(devices, state);
   }
 
@@ -177,6 +182,15 @@ export class Handshakes {
     this.#settings = settings;
     await this.#options.kernel.check(generations.map(deviceOwner));
   }
+}
+
+/** The kernel's flows go on without ovs-vswitchd, so no answer means no. */
+async function hasLeft({ previousEncapsulation: previous }: EncryptionState): Promise<boolean> {
+  if (previous === undefined) return false;
+  return askSwitch('dpif/show').then(
+    (listing) => !tunnelEncapsulations(listing).has(previous),
+    () => false,
+  );
 }
 
 function pathsOf(devices: Devices, routes: ReadonlyMap<string, number>) {

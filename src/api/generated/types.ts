@@ -3353,6 +3353,14 @@ export interface NodeNetworkEncryption {
    * Why the node cannot encrypt, or what failed.
    */
   readonly problem?: string;
+  /**
+   * The cluster's encapsulation as the node last saw it, and during a change the other one too. The controller continues from here if the NetworkConfig loses its status.
+   */
+  readonly encapsulations?: readonly ('Geneve' | 'VXLAN')[];
+  /**
+   * During a change of the encapsulation, the NetworkConfig's status.encryption.revision at which the node has completed its step.
+   */
+  readonly tunnelRevision?: number;
 }
 
 /**
@@ -4116,7 +4124,7 @@ export interface NetworkConfigEncryption {
    */
   readonly phase: 'Starting' | 'Enforced' | 'Opening' | 'Stopping';
   /**
-   * A counter that increases with each change of the encryption phase or keys. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
+   * A counter that increases with each change of the encryption phase, the keys or the encapsulation. Each node reports the value that it has applied, so that the controller knows when it can start the next step.
    */
   readonly revision: number;
   /**
@@ -4147,6 +4155,18 @@ export interface NetworkConfigEncryption {
    * The pairs of Ready nodes that have no working encrypted connection. A long list is truncated.
    */
   readonly failing?: readonly NetworkConfigFailingPair[];
+  /**
+   * The encapsulation that the nodes use. It follows spec.encapsulation when every node drops unencrypted packets of the new one.
+   */
+  readonly encapsulation?: 'Geneve' | 'VXLAN';
+  /**
+   * The encapsulation that the nodes are preparing for. They drop its unencrypted packets, and do not use it yet.
+   */
+  readonly nextEncapsulation?: 'Geneve' | 'VXLAN';
+  /**
+   * The encapsulation that the nodes are leaving. They drop its unencrypted packets until no tunnel uses it.
+   */
+  readonly previousEncapsulation?: 'Geneve' | 'VXLAN';
 }
 
 /**

@@ -18,7 +18,10 @@ export const encryptionView: FeatureView<{ readonly encryption?: EncryptionStatu
     read: ({ config }) => ({ encryption: encryptionOf(config) }),
     lines: ({ encryption }) => (encryption ? encryptionLines(encryption) : []),
     isReady: ({ encryption }) => encryption?.ready !== false,
-    holdsUp: (config) => findCondition(config.status?.conditions, 'Ready')?.reason === 'EncryptionPending',
+    holdsUp: (config) =>
+      ['EncryptionPending', 'EncapsulationPending'].includes(
+        findCondition(config.status?.conditions, 'Ready')?.reason ?? '',
+      ),
   },
 };
 

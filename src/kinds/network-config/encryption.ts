@@ -3,6 +3,7 @@ import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { portOfGeneration } from '../../net/wireguard.ts';
 import type { World } from '../../store/store.ts';
+import { holdingEncapsulation } from '../../topology/encryption/encapsulation.ts';
 import { encryptedPairs, obstacleOf } from '../../topology/encryption/pairs.ts';
 import { laggards, type Member } from '../../topology/encryption/phases.ts';
 import { encryptionSituation } from '../../topology/encryption/situation.ts';
@@ -30,12 +31,24 @@ export function encryptionVerdict(world: World<Inputs>): Verdict | undefined {
     ]);
   const port = portOfGeneration(newestGeneration(state));
   const notes = [
+    ...(state.previousEncapsulation
+      ? [
+          `The port of ${state.previousEncapsulation} stays closed until no tunnel uses it.`,
+          ...waits(holdingEncapsulation(situation)),
+        ]
+      : []),
     ...(state.generations.length > 1
       ? [`Keys are being replaced, on UDP ${port}.`, ...(stalledPair(late, port) ?? waits(late))]
       : []),
     ...(open.length > 0 ? [`Not Ready, and not known to enforce encryption: ${named(open)}.`] : []),
     ...firstObstacle(open.filter(({ report }) => report)),
   ];
+  if (state.encapsulation !== undefined && state.encapsulation !== situation.encapsulation)
+    return verdictOf('False', 'EncapsulationPending', [
+      `Encryption is enforced. The tunnels keep ${state.encapsulation} until every node drops clear ${situation.encapsulation} packets.`,
+      ...waits(holdingEncapsulation(situation)),
+      ...failing,
+    ]);
   if (!pairs || pairs.encrypted === pairs.total) return verdictOf('True', 'Ready', notes);
   const down = `${pairs.total - pairs.encrypted} of ${pairs.total} pairs of nodes have no encrypted path, and drop their traffic.`;
   return verdictOf('True', 'PairsDown', [down, ...failing, ...notes]);

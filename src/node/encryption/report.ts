@@ -4,7 +4,9 @@ import { wireGuardNote } from '../../kernel/wireguard.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import type { Finding } from '../../model/verdict.ts';
+import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
+import { otherEncapsulation } from '../../topology/encryption/encapsulation.ts';
 import { cannotEncrypt } from '../../topology/encryption/phases.ts';
 import {
   awaitsKeys,
@@ -17,7 +19,15 @@ import {
 } from '../../topology/encryption/state.ts';
 import { type AgentInputs, handshakeKey, local, type WireGuardFacts } from '../facts.ts';
 import type { NodeFeature } from '../feature.ts';
-import { bypassOf, guardOwner, isGuarded, isPhaseUnknown, keepsEncryption } from '../host/tunnel-guard.ts';
+import {
+  bypassOf,
+  encapTypes,
+  guardOwner,
+  isAlwaysGuarded,
+  isGuarded,
+  isPhaseUnknown,
+  keepsEncryption,
+} from '../host/tunnel-guard.ts';
 import { guardedPortsKey } from '../ownership.ts';
 import { deviceOwner, routesOwner } from './kernel.ts';
 
@@ -52,6 +62,8 @@ const encryptionReport: Derivation<AgentInputs, Partial<Report> | undefined> = {
     return {
       phase: isApplied ? state.phase : undefined,
       revision: isApplied ? state.revision : undefined,
+      encapsulations: [state.encapsulation, otherEncapsulation(state)].filter((each) => each !== undefined),
+      tunnelRevision: hasAppliedTunnels(world, state, seen) ? state.revision : undefined,
       keys,
       confirmed: confirmation(world, node, state, seen),
       unreached: unreached.length === 0 ? undefined : unreached.slice(0, MOST_UNREACHED),
@@ -73,6 +85,22 @@ function hasApplied(world: World<AgentInputs>, node: string, state: EncryptionSt
     !isNoted &&
     (state.phase === 'Opening' || seen.routes.size === 0)
   );
+}
+
+/** Whether the node has taken a step of a change of the encapsulation. A node that cannot encrypt has guards and tunnels too. */
+function hasAppliedTunnels(world: World<AgentInputs>, state: EncryptionState, seen: WireGuardFacts): boolean {
+  const { nextEncapsulation: next, previousEncapsulation: previous, revision } = state;
+  const present = world.get('OpenVSwitch', local)?.present;
+  if (!present || seen.revision !== revision) return false;
+  if (next) {
+    const guard = world.get('Kernel', guardOwner);
+    const isNoted = present[guardedPortsKey]?.split(',').includes(String(tunnelPorts[next])) ?? false;
+    return isNoted && guard !== undefined && guard.problem === undefined;
+  }
+  if (!previous) return false;
+  // A node may keep such an encapsulation as its own setting.
+  if (isAlwaysGuarded(world, previous)) return true;
+  return seen.hasLeftPrevious && present['ovn-encap-type'] !== encapTypes[previous];
 }
 
 /** Also Ready nodes of which no key is known. Foreign nodes have no agent. */

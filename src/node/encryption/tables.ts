@@ -4,7 +4,7 @@ import { chain, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
 
-/** The UDP ports whose packets go through WireGuard. Both encapsulations, because a node sends in the one that the receiver has chosen. */
+/** The UDP ports whose packets go through WireGuard. Both encapsulations, because with older releases of OVN a node sends in the one that the receiver has chosen. */
 export const encryptedPorts: readonly number[] = [tunnelPorts.Geneve, relayUdpPort, tunnelPorts.VXLAN];
 
 const devices = `"${wireGuardPrefix}*"`;

@@ -3,7 +3,6 @@
  * its tunnels. What is not known (no NetworkConfig yet, no address) is left as it is found: unknown is not absent.
  */
 
-import { defaultName } from '../../api/index.ts';
 import { dpdkKeys } from '../../model/dpdk.ts';
 import { hybridHasVxlanPort } from '../../model/hybrid/hybrid-overlay.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -14,6 +13,7 @@ import { internalRanges } from '../../net/internal-ranges.ts';
 import { type Contribution, nothing, type Translation } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
+import { usualEncapsulation } from '../../topology/encryption/state.ts';
 import { borderMappings } from '../clusters/bridges.ts';
 import { vtepAddress } from '../evpn/vteps.ts';
 import { type AgentInputs, local } from '../facts.ts';
@@ -33,10 +33,7 @@ import { chassisMacs } from '../uplinks/chassis-macs.ts';
 import { hardwareOffload } from '../uplinks/hardware-offload.ts';
 import { bridgeMappings } from '../uplinks/uplink.ts';
 import { wantedDpdk } from './dpdk.ts';
-import { guardedPorts, tunnelPermit } from './tunnel-guard.ts';
-
-/** `ovn-encap-type` of each encapsulation. */
-const encapTypes = { Geneve: 'geneve', VXLAN: 'vxlan' } as const;
+import { encapTypes, guardedPorts, tunnelPermit } from './tunnel-guard.ts';
 
 /** Without these, ovn-controller creates no tunnels. */
 const tunnelKeys: readonly string[] = ['ovn-remote', 'ovn-encap-type', 'ovn-encap-ip'];
@@ -45,7 +42,7 @@ const tunnelKeys: readonly string[] = ['ovn-remote', 'ovn-encap-type', 'ovn-enca
 export function encapsulationOf(world: World<AgentInputs>, node: string): 'Geneve' | 'VXLAN' {
   return (
     (encapsulationFinding(world, node) ? undefined : world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation) ??
-    world.get('NetworkConfig', defaultName)?.spec.encapsulation ??
+    world.derive(usualEncapsulation, '') ??
     'Geneve'
   );
 }

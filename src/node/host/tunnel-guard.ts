@@ -1,10 +1,11 @@
 /** Whether a node's tunnels may carry clear packets. While that is not known, the node's last state stands. */
 import { guardTable } from '../../kernel/marks.ts';
 import { hasFeature } from '../../model/role.ts';
-import { relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
-import type { World } from '../../store/store.ts';
+import { type Encapsulation, relayUdpPort, tunnelPorts } from '../../net/tunnel.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
-import { encryptionState, isEncryptionWanted } from '../../topology/encryption/state.ts';
+import { otherEncapsulation } from '../../topology/encryption/encapsulation.ts';
+import { encryptionState, isEncryptionWanted, usualEncapsulation } from '../../topology/encryption/state.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { guardedPortsKey } from '../ownership.ts';
 import { hardwareOffload } from '../uplinks/hardware-offload.ts';
@@ -23,17 +24,36 @@ export function keepsEncryption(world: World<AgentInputs>): boolean {
   return present === undefined || present[guardedPortsKey] !== undefined;
 }
 
-const isVxlanUsual = (world: World<AgentInputs>): boolean => configOf(world)?.spec.encapsulation !== 'Geneve';
+/** `ovn-encap-type` of each encapsulation. */
+export const encapTypes = { Geneve: 'geneve', VXLAN: 'vxlan' } as const;
+
+const isVxlanUsual = (world: World<AgentInputs>): boolean => world.derive(usualEncapsulation, '') !== 'Geneve';
+
+/** The encapsulation that ovn-controller has been told to use. */
+function configuredEncapsulation(world: World<AgentInputs>): Encapsulation | undefined {
+  const type = world.get('OpenVSwitch', local)?.present['ovn-encap-type'];
+  return (['Geneve', 'VXLAN'] as const).find((each) => encapTypes[each] === type);
+}
+
+/** The ports that tunnels from or to the node use now, or may use before its agent can act. */
+const portsInUse: Derivation<AgentInputs, readonly number[], [encapsulation: string]> = {
+  name: 'tunnelPortsInUse',
+  compute(world, own) {
+    const other = otherEncapsulation(world.derive(encryptionState, ''));
+    const used = [own, world.derive(usualEncapsulation, ''), other, configuredEncapsulation(world)];
+    return Object.entries(tunnelPorts).flatMap(([encapsulation, port]) => (used.includes(encapsulation) ? port : []));
+  },
+};
 
 /** Whether one of the UDP ports of tunnels is ours, so that the node may filter and reroute its packets. */
-export function isOwnTunnelPort(world: World<AgentInputs>, encapsulation: 'Geneve' | 'VXLAN', port: number): boolean {
-  if (hasFeature(world, 'allTunnelPorts')) return true;
-  return [
-    relayUdpPort,
-    tunnelPorts[encapsulation],
-    tunnelPorts[configOf(world)?.spec.encapsulation ?? encapsulation],
-  ].includes(port);
-}
+export const isOwnTunnelPort = (world: World<AgentInputs>, encapsulation: Encapsulation, port: number): boolean =>
+  hasFeature(world, 'allTunnelPorts') ||
+  port === relayUdpPort ||
+  world.derive(portsInUse, encapsulation).includes(port);
+
+/** Whether nodes guard the port of an encapsulation that the tunnels do not use. Other programs of a node may use that of VXLAN. */
+export const isAlwaysGuarded = (world: World<AgentInputs>, encapsulation: Encapsulation): boolean =>
+  encapsulation === 'Geneve' && hasFeature(world, 'allTunnelPorts');
 
 /** Why tunnel packets from or to the node could pass the guards, as sentences; `undefined` if they cannot. */
 export function bypassOf(world: World<AgentInputs>, node: string): string | undefined {
@@ -46,7 +66,7 @@ export function bypassOf(world: World<AgentInputs>, node: string): string | unde
   if (
     world.get('NodeNetwork', node)?.spec.tunnel?.encapsulation === 'Geneve' &&
     isVxlanUsual(world) &&
-    !hasFeature(world, 'allTunnelPorts')
+    !isAlwaysGuarded(world, 'Geneve')
   )
     return 'Its tunnels use Geneve, which the other nodes do not guard. Choose the encapsulation in the NetworkConfig.';
   const { setting, state } = hardwareOffload(world, node);
@@ -55,15 +75,16 @@ export function bypassOf(world: World<AgentInputs>, node: string): string | unde
     : undefined;
 }
 
-/** The UDP ports that must be closed to clear packets. That of VXLAN only where the tunnels use it: other programs of a node may, too. */
-export function guardedPorts(world: World<AgentInputs>, encapsulation: 'Geneve' | 'VXLAN'): readonly number[] {
+/** The UDP ports that must be closed to clear packets. */
+export function guardedPorts(world: World<AgentInputs>, encapsulation: Encapsulation): readonly number[] {
   const present = world.get('OpenVSwitch', local)?.present;
   if (isPhaseUnknown(world)) return (present?.[guardedPortsKey]?.match(/\d+/g) ?? []).map(Number);
   if (world.derive(encryptionState, '')?.phase !== 'Enforced') return [];
-  const usesVxlan = encapsulation === 'VXLAN' || isVxlanUsual(world) || present?.['ovn-encap-type'] === 'vxlan';
-  return [tunnelPorts.Geneve, relayUdpPort, ...(usesVxlan ? [tunnelPorts.VXLAN] : [])].filter((port) =>
-    isOwnTunnelPort(world, encapsulation, port),
-  );
+  const guarded = (each: Encapsulation): readonly number[] =>
+    isAlwaysGuarded(world, each) || world.derive(portsInUse, encapsulation).includes(tunnelPorts[each])
+      ? [tunnelPorts[each]]
+      : [];
+  return [...guarded('Geneve'), relayUdpPort, ...guarded('VXLAN')];
 }
 
 /** Whether the kernel drops the node's clear tunnel packets. */
@@ -74,8 +95,12 @@ export function isGuarded(world: World<AgentInputs>, node: string): boolean {
 
 /** Whether ovn-controller may create tunnels: now, not before the guard is in place, or never. */
 export function tunnelPermit(world: World<AgentInputs>, node: string): 'now' | 'later' | 'never' {
-  const phase = world.derive(encryptionState, '')?.phase;
+  const state = world.derive(encryptionState, '');
+  const phase = state?.phase;
   if (phase !== 'Enforced') return phase === undefined && isEncryptionWanted(world) ? 'later' : 'now';
   if (bypassOf(world, node) !== undefined) return 'never';
-  return isGuarded(world, node) ? 'now' : 'later';
+  // A node that the controller did not know yet can hear of both steps of a change at once, and its guard is then that of the old port.
+  const isChanging = otherEncapsulation(state) !== undefined;
+  const isBehind = isChanging && world.get('WireGuard', local)?.revision !== state?.revision;
+  return isGuarded(world, node) && !isBehind ? 'now' : 'later';
 }

@@ -10,7 +10,9 @@
  */
 import type { NodeNetworkEncryption } from '../../api/index.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
+import type { Encapsulation } from '../../net/tunnel.ts';
 import { generationAfter } from '../../net/wireguard.ts';
+import { encapsulationStep, firstEncapsulation } from './encapsulation.ts';
 import { awaitsKeys, newestGeneration } from './state.ts';
 
 /** A node with a NodeNetwork. */
@@ -29,6 +31,8 @@ export interface Member {
 /** Everything that the next step depends on, except the time. */
 export interface Situation {
   readonly isWanted: boolean;
+  /** The encapsulation that the NetworkConfig asks for. */
+  readonly encapsulation: Encapsulation;
   /** `metadata.generation` of the NetworkConfig. */
   readonly edition: number;
   readonly rotationRequest: string | undefined;
@@ -73,6 +77,8 @@ export function nextState(situation: Situation, now: number): EncryptionState | 
   const isOn = state.phase === 'Starting' || state.phase === 'Enforced';
   // Also from Starting: a node may still enforce.
   if (isWanted !== isOn) return step({ phase: isWanted ? 'Starting' : 'Opening' });
+  const encapsulation = encapsulationStep(situation, state);
+  if (encapsulation) return step(encapsulation);
   if (state.phase === 'Enforced' && state.generations.length === 1) {
     const isRequested = rotationRequest !== undefined && rotationRequest !== state.rotation;
     const isDue = isRequested || now - Date.parse(state.rotatedAt) >= KEY_LIFETIME_MS;
@@ -85,18 +91,28 @@ export function nextState(situation: Situation, now: number): EncryptionState | 
   return state.phase === 'Opening' ? step({ phase: 'Stopping' }) : undefined;
 }
 
-function firstState({ members, edition }: Situation): Pick<EncryptionState, 'phase' | 'revision' | 'generations'> {
+function firstState({ members, edition, encapsulation }: Situation): Omit<EncryptionState, 'rotatedAt'> {
   // The status was lost, for example because the NetworkConfig was created again. Nodes that enforce must not fall back.
-  for (const { report, published, ready } of members.toSorted((a, b) => Number(b.ready) - Number(a.ready))) {
-    // A node that is not Ready can have missed new keys, or the end of an earlier time. After that it has no NodeKey.
-    const generations = ready ? (report?.keys ?? []).map(({ generation }) => generation) : published;
-    if (report?.phase === 'Enforced' && generations.length > 0) return { phase: 'Enforced', revision: 1, generations };
-  }
+  const enforcing = members
+    .toSorted((a, b) => Number(b.ready) - Number(a.ready))
+    .flatMap(({ report, published, ready }) => {
+      // A node that is not Ready can have missed new keys, or the end of an earlier time. After that it has no NodeKey.
+      const generations = ready ? (report?.keys ?? []).map(({ generation }) => generation) : published;
+      return report?.phase === 'Enforced' && generations.length > 0 ? [{ report, generations }] : [];
+    });
+  const first = {
+    revision: 1,
+    ...firstEncapsulation(
+      encapsulation,
+      enforcing.map(({ report }) => report),
+    ),
+  };
+  if (enforcing[0]) return { ...first, phase: 'Enforced', generations: enforcing[0].generations };
   // Not one of an earlier time: a slow node may be about to delete that key, even before it has reported it.
   const used = new Set(members.flatMap(({ report }) => report?.keys ?? []).map(({ generation }) => generation));
   let generation = generationAfter(edition - 1);
   for (let left = used.size; left > 0 && used.has(generation); left--) generation = generationAfter(generation);
   // In a new cluster there is no traffic to keep up.
   const phase = members.some(({ isConfigured }) => isConfigured) ? 'Starting' : 'Enforced';
-  return { phase, revision: 1, generations: [generation] };
+  return { ...first, phase, generations: [generation] };
 }

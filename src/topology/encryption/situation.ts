@@ -19,6 +19,7 @@ export const encryptionSituation: Derivation<Inputs, Situation | undefined> = {
     if (!state && !isWanted) return undefined;
     return {
       isWanted,
+      encapsulation: configOf(world)?.spec.encapsulation ?? 'Geneve',
       edition: configOf(world)?.meta.generation ?? 1,
       rotationRequest: configOf(world)?.rotationRequest,
       state,

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { defaultName, type NodeKeySpec } from '../../api/index.ts';
 import type { EncryptionState } from '../../model/encryption.ts';
 import type { Inputs } from '../../model/facts.ts';
+import type { Encapsulation } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
 
 /** What the controller has decided; `undefined` while encryption is off. */
@@ -14,6 +15,15 @@ export const encryptionState: Derivation<Inputs, EncryptionState | undefined> = 
 /** Whether users ask for encryption. */
 export const isEncryptionWanted = (world: World<Inputs>): boolean =>
   world.get('NetworkConfig', defaultName)?.spec.encryption === 'Enabled';
+
+/** The encapsulation of the nodes that have no setting of their own. Under encryption, a change takes effect when the controller says so. */
+export const usualEncapsulation: Derivation<Inputs, Encapsulation | undefined> = {
+  name: 'usualEncapsulation',
+  compute(world) {
+    const config = world.get('NetworkConfig', defaultName);
+    return config?.encryption?.encapsulation ?? config?.spec.encapsulation;
+  },
+};
 
 const encryptedMtu: Derivation<Inputs, number | undefined> = {
   name: 'encryptedMtu',

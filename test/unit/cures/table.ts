@@ -47,6 +47,7 @@ const elsewhere: Partial<Record<Reason, Elsewhere>> = {
   SomeTunnelsBroken: agentReport,
   AgentLost: { needs: 'a node', test: 'unit/operator/agent-presence.test.ts' },
   FirewallBlocks: { needs: 'a node', test: 'kernel/extended/node-tables.test.ts' },
+  EncapsulationPending: { needs: 'a node', test: 'kernel/extended/encryption-encapsulation.test.ts' },
   EncryptionPending: { needs: 'a node', test: 'kernel/extended/encryption-faults.test.ts' },
   PairsDown: { needs: 'a node', test: 'kernel/extended/encryption-faults.test.ts' },
   EncryptionUnsupported: { needs: 'a node', test: 'integration/simulation/encryption.test.ts' },

@@ -50,7 +50,10 @@ class Model {
       isConfigured: true,
       published: keysOf(report),
     }));
-    const next = nextState({ isWanted, edition, rotationRequest, state, members, digest: 'all' }, this.now);
+    const next = nextState(
+      { isWanted, encapsulation: 'Geneve', edition, rotationRequest, state, members, digest: 'all' },
+      this.now,
+    );
     if (next !== state) this.states.push(next);
   }
 

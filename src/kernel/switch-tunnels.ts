@@ -1,0 +1,9 @@
+/** Reads the tunnels between nodes from `ovs-appctl dpif/show`. Unlike the database, it shows what ovs-vswitchd has applied. */
+import type { Encapsulation } from '../net/tunnel.ts';
+
+/** ovn-controller names a tunnel after the other chassis, with a hexadecimal suffix. That of EVPN has no single other end (encaps.c). */
+const tunnel = /^\s+ovn\S*-[\da-f]+ \S+: \((geneve|vxlan):(?!.*\bremote_ip=flow\b)/gm;
+
+/** The encapsulations of OVN's tunnels to other nodes. */
+export const tunnelEncapsulations = (listing: string): ReadonlySet<Encapsulation> =>
+  new Set([...listing.matchAll(tunnel)].map(([, type]) => (type === 'geneve' ? 'Geneve' : 'VXLAN')));
