@@ -59,7 +59,12 @@ export function rememberSetting(folder: string, setting: string, log: Log): void
   try {
     const originals = readOriginals(folder);
     if (originals[path]) return;
-    const values = Object.fromEntries([path, ...dependentsOf(path)].map((each) => [each, readSetting(each)]));
+    const values = Object.fromEntries(
+      [path, ...dependentsOf(path)].flatMap((each) => {
+        const value = readSetting(each);
+        return value === undefined ? [] : [[each, value] as const];
+      }),
+    );
     const original = { values, ...(switches[path] && { routed: routedInterfaces(path) }) };
     writeOriginals(folder, { ...originals, [path]: original });
   } catch (error) {

@@ -1,0 +1,81 @@
+// What a node guards and reports during a change of the encapsulation. test/kernel/extended/encryption-encapsulation.test.ts has the packets.
+import assert from 'node:assert/strict';
+import type { NodeNetworkEncryption } from '../../../src/api/index.ts';
+import { complete } from '../../../src/manifests/complete.ts';
+import { encryptionHealth } from '../../../src/node/encryption/report.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
+import { encapsulationOf } from '../../../src/node/host/chassis.ts';
+import { guardedPorts, guardOwner, tunnelPermit } from '../../../src/node/host/tunnel-guard.ts';
+import { guardedPortsKey } from '../../../src/node/ownership.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { storeOf } from '../../support/laws/controller-line.ts';
+import { sketch } from '../../support/topology/history.ts';
+
+const settled = {
+  role: 'Secondary',
+  type: 'geneve',
+  noted: '6081,4790,4789',
+  applied: 5,
+  hasLeftPrevious: false,
+  problem: '',
+};
+
+/** A node of a cluster whose spec asks for VXLAN, at revision 5. */
+function nodeAt(step: string, changed: Partial<typeof settled> = {}) {
+  const { role, type, noted, applied, hasLeftPrevious, problem } = { ...settled, ...changed };
+  const config = `NetworkConfig default {role: ${role}, encryption: Enabled, encapsulation: VXLAN} with {status: {encryption: {phase: Enforced, revision: 5, generations: [1], ${step}}}}`;
+  const store = storeOf([complete(sketch(config)) as never]) as unknown as Store<AgentInputs>;
+  const nothing = { keys: new Map(), handshakes: new Map(), routes: new Map(), stalled: new Set() };
+  store.put('OpenVSwitch', local, { present: { 'ovn-encap-type': type, [guardedPortsKey]: noted } } as never);
+  store.put('WireGuard', local, { ...nothing, revision: applied, hasLeftPrevious } as never);
+  store.put('NodeKeys', local, { complete: true });
+  store.put('Kernel', guardOwner, { problem: problem || undefined });
+  const { world } = store;
+  const uses = encapsulationOf(world, 'n1');
+  const { tunnelRevision } = encryptionHealth.status!(world, 'n1').encryption as NodeNetworkEncryption;
+  return {
+    uses,
+    closed: guardedPorts(world, uses).join(),
+    permit: tunnelPermit(world, 'n1'),
+    isDone: tunnelRevision === 5,
+  };
+}
+
+describe('a node during a change of the encapsulation', () => {
+  const [preparing, leaving] = [
+    'encapsulation: Geneve, nextEncapsulation: VXLAN',
+    'encapsulation: VXLAN, previousEncapsulation: Geneve',
+  ];
+  const both = '6081,4790,4789';
+
+  it('does not follow the spec before the controller', () =>
+    assert.deepEqual(nodeAt('encapsulation: Geneve'), {
+      uses: 'Geneve',
+      closed: '6081,4790',
+      permit: 'now',
+      isDone: false,
+    }));
+
+  it('is prepared when both ports are closed, now and after a reboot', () => {
+    for (const role of ['Primary', 'Secondary'])
+      assert.deepEqual(nodeAt(preparing, { role }), { uses: 'Geneve', closed: both, permit: 'now', isDone: true });
+    for (const lack of [{ applied: 4 }, { noted: '6081,4790' }, { problem: 'nft failed.' }])
+      assert.equal(nodeAt(preparing, lack).isDone, false, JSON.stringify(lack));
+  });
+
+  it('changes its tunnels only behind the guard of that step', () => {
+    assert.equal(nodeAt(leaving, { applied: 3 }).permit, 'later');
+    assert.deepEqual(nodeAt(leaving), { uses: 'VXLAN', closed: both, permit: 'now', isDone: false });
+  });
+
+  it('has left the old port when neither its setting nor a tunnel has it', () => {
+    assert.equal(nodeAt(leaving, { type: 'vxlan' }).isDone, false);
+    assert.equal(nodeAt(leaving, { hasLeftPrevious: true }).isDone, false);
+    assert.equal(nodeAt(leaving, { type: 'vxlan', hasLeftPrevious: true }).isDone, true);
+  });
+
+  it('keeps the old port closed while its own setting has it', () => {
+    assert.equal(nodeAt('encapsulation: VXLAN').closed, both);
+    assert.equal(nodeAt('encapsulation: VXLAN', { type: 'vxlan' }).closed, '4790,4789');
+  });
+});
