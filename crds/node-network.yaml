@@ -399,6 +399,14 @@ spec:
                       type: integer
                       description: During a change of the encapsulation, the NetworkConfig's status.encryption.revision at which the node has completed its step.
                       minimum: 0
+                crowdedSubnets:
+                  type: array
+                  description: The Subnets that have so many interfaces on this node that it will soon drop their broadcasts, or does so already.
+                  maxItems: 16
+                  items:
+                    type: string
+                    maxLength: 253
+                  x-kubernetes-list-type: atomic
                 hybridOverlay:
                   type: object
                   description: The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.

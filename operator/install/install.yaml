@@ -10299,6 +10299,14 @@ spec:
                       type: integer
                       description: During a change of the encapsulation, the NetworkConfig's status.encryption.revision at which the node has completed its step.
                       minimum: 0
+                crowdedSubnets:
+                  type: array
+                  description: The Subnets that have so many interfaces on this node that it will soon drop their broadcasts, or does so already.
+                  maxItems: 16
+                  items:
+                    type: string
+                    maxLength: 253
+                  x-kubernetes-list-type: atomic
                 hybridOverlay:
                   type: object
                   description: The VXLAN device that connects this node to nodes without Subnetes. The field is absent until the device works.
@@ -11519,7 +11527,7 @@ spec:
                       message: "holds two ranges of one family: write at most one IPv4 and one IPv6 range"
                 nodeLocalCidrs:
                   type: array
-                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs that are connected to the nodes (nodeAttachment). The default is 169.254.0.0/18, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode.
+                  description: Destinations that a pod always reaches through its own node, even if its other outgoing traffic uses a Gateway. The field applies to Vpcs that are connected to the nodes (nodeAttachment). The default is 169.254.6.0 to 169.254.63.255, 169.254.116.108/32 and fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128, which cover NodeLocal DNSCache, the host DNS of Talos and Istio's ambient mode. An installation that began before release 0.4.1 has all of 169.254.0.0/18, until spec.compatibility.nodeLocalCidrs is New.
                   maxItems: 16
                   items:
                     type: string
@@ -11606,6 +11614,12 @@ spec:
                   description: The maximum number of conntrack entries for each pod interface. The limit works only on nodes where Open vSwitch uses the kernel datapath. The value 0 means no limit. If omitted, a limit applies only while the node's conntrack table is nearly full.
                   minimum: 0
                   maximum: 100000000
+                externalIPs:
+                  type: string
+                  description: Whether Subnetes serves the addresses in spec.externalIPs of Services. Kubernetes 1.36 deprecates that field, because anyone who may edit a Service can intercept traffic with it. With Ignore, such a Service reports ExternalIPIgnored and keeps its other addresses. The default is Serve.
+                  enum:
+                    - Serve
+                    - Ignore
                 clusterServices:
                   type: array
                   description: The Services that pods may use even from another Vpc, such as cluster DNS. A Vpc can replace this list with its own spec.clusterServices. If you omit the field, the list is empty. In a new cluster, the command subnetes install adds the DNS Service to the list.

@@ -86,6 +86,14 @@ const table = {
     matters: ({ spec }) => roleHas(roleIn(spec), 'eviction'),
     setting: ownField('misplacedPods', 'Evict'),
   },
+  nodeLocalCidrs: {
+    since: '0.4.1',
+    old: 'Without spec.nodeLocalCidrs, pods reach all of 169.254.0.0/18 through their node, whatever their egress mode.',
+    new: "The default leaves out 169.254.0.0 to 169.254.5.255, where Oracle Cloud serves a node's disks.",
+    warning: "pods reach 169.254.0.0 to 169.254.5.255 through their node, where Oracle Cloud serves a node's disks",
+    before: 'If pods need an address in that range, list their node-local destinations in spec.nodeLocalCidrs instead.',
+    matters: ({ spec }) => roleHas(roleIn(spec), 'nodeAttachment') && spec.nodeLocalCidrs === undefined,
+  },
 } as const satisfies Readonly<Record<string, Switch>>;
 
 /** The name of a switch. Users write it in `spec.compatibility`, so it never changes. */

@@ -20,6 +20,7 @@ import { dnsCacheHealth } from './names/dns-cache.ts';
 import { probeSteeringHealth } from './node-links/probe-steering.ts';
 import { dropInHealth } from './pods/beside.ts';
 import { chainedPluginsHealth } from './pods/chained-plugins.ts';
+import { floodLimitHealth } from './pods/flood-limit.ts';
 import { podMtuHealth } from './pods/outdated-mtu.ts';
 import { providerNetworksHealth } from './provider-networks.ts';
 import { qosHealth } from './qos/ceilings.ts';
@@ -47,6 +48,7 @@ export const nodeFeatures: readonly NodeFeature[] = [
   chainedPluginsHealth,
   dropInHealth,
   podMtuHealth,
+  floodLimitHealth,
   attachmentsHealth,
   kernelHealth,
   tunnelProbesHealth,

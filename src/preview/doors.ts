@@ -17,6 +17,7 @@ import { equal } from '../store/equal.ts';
 import { joinCidrsOf } from '../topology/addressing/join-network.ts';
 import { candidates } from '../topology/addressing/subnet-selection.ts';
 import { isolatedBy } from '../topology/policies/pod-set-members.ts';
+import { servedExternalIPs } from '../topology/services/external-ips.ts';
 import { placeOfPod } from '../topology/services/node-doors.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { endpointsOfService } from '../topology/services/services.ts';
@@ -113,7 +114,8 @@ export function doorsOf(known: Known, pod: PodFacts, called: ReadonlySet<string>
   const nodes = join.length > 0 ? join : anybody;
   const isPrivate = join.length === 0 && known.world.get('Vpc', vpc) !== undefined;
   const ofServices = servedBy(known, pod).flatMap(({ service, entry, port }) => {
-    const { type, meta, externalLocal, externalIPs, sourceRanges } = service;
+    const { type, meta, externalLocal, sourceRanges } = service;
+    const externalIPs = servedExternalIPs(known.world, service);
     const key = `${meta.namespace}/${meta.name}`;
     const isOnGateway = type === 'LoadBalancer' && hasGatewayAddress(known, service);
     const isAtNodes =

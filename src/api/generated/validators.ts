@@ -36856,6 +36856,7 @@ const schema32 = {
         narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
         routedShortcut: { type: 'string', enum: ['Enabled', 'Disabled'] },
         connectionsPerPod: { type: 'integer', minimum: 0, maximum: 100000000 },
+        externalIPs: { type: 'string', enum: ['Serve', 'Ignore'] },
         clusterServices: {
           type: 'array',
           maxItems: 16,
@@ -38655,11 +38656,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
             }
           }
         }
+        if (data3.externalIPs !== undefined) {
+          const data39 = data3.externalIPs;
+          if (typeof data39 !== 'string') {
+            const err99 = {
+              instancePath: instancePath + '/spec/externalIPs',
+              schemaPath: '#/properties/spec/properties/externalIPs/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err99];
+            } else {
+              vErrors.push(err99);
+            }
+            errors++;
+          }
+          if (!(data39 === 'Serve' || data39 === 'Ignore')) {
+            const err100 = {
+              instancePath: instancePath + '/spec/externalIPs',
+              schemaPath: '#/properties/spec/properties/externalIPs/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema32.properties.spec.properties.externalIPs.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err100];
+            } else {
+              vErrors.push(err100);
+            }
+            errors++;
+          }
+        }
         if (data3.clusterServices !== undefined) {
-          const data39 = data3.clusterServices;
-          if (Array.isArray(data39)) {
-            if (data39.length > 16) {
-              const err99 = {
+          const data40 = data3.clusterServices;
+          if (Array.isArray(data40)) {
+            if (data40.length > 16) {
+              const err101 = {
                 instancePath: instancePath + '/spec/clusterServices',
                 schemaPath: '#/properties/spec/properties/clusterServices/maxItems',
                 keyword: 'maxItems',
@@ -38667,18 +38701,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err99];
+                vErrors = [err101];
               } else {
-                vErrors.push(err99);
+                vErrors.push(err101);
               }
               errors++;
             }
-            const len6 = data39.length;
+            const len6 = data40.length;
             for (let i6 = 0; i6 < len6; i6++) {
-              const data40 = data39[i6];
-              if (data40 && typeof data40 == 'object' && !Array.isArray(data40)) {
-                if (data40.namespace === undefined) {
-                  const err100 = {
+              const data41 = data40[i6];
+              if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
+                if (data41.namespace === undefined) {
+                  const err102 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38686,14 +38720,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err100];
+                    vErrors = [err102];
                   } else {
-                    vErrors.push(err100);
+                    vErrors.push(err102);
                   }
                   errors++;
                 }
-                if (data40.name === undefined) {
-                  const err101 = {
+                if (data41.name === undefined) {
+                  const err103 = {
                     instancePath: instancePath + '/spec/clusterServices/' + i6,
                     schemaPath: '#/properties/spec/properties/clusterServices/items/required',
                     keyword: 'required',
@@ -38701,54 +38735,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err101];
+                    vErrors = [err103];
                   } else {
-                    vErrors.push(err101);
+                    vErrors.push(err103);
                   }
                   errors++;
                 }
-                for (const key5 in data40) {
+                for (const key5 in data41) {
                   if (!(key5 === 'namespace' || key5 === 'name')) {
-                    const err102 = {
+                    const err104 = {
                       instancePath: instancePath + '/spec/clusterServices/' + i6,
                       schemaPath: '#/properties/spec/properties/clusterServices/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key5 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err102];
-                    } else {
-                      vErrors.push(err102);
-                    }
-                    errors++;
-                  }
-                }
-                if (data40.namespace !== undefined) {
-                  const data41 = data40.namespace;
-                  if (typeof data41 === 'string') {
-                    if (data41.length > 63) {
-                      const err103 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err103];
-                      } else {
-                        vErrors.push(err103);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err104 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err104];
@@ -38758,13 +38758,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data40.name !== undefined) {
-                  const data42 = data40.name;
+                if (data41.namespace !== undefined) {
+                  const data42 = data41.namespace;
                   if (typeof data42 === 'string') {
                     if (data42.length > 63) {
                       const err105 = {
-                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -38778,8 +38778,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err106 = {
-                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
-                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -38792,8 +38792,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data41.name !== undefined) {
+                  const data43 = data41.name;
+                  if (typeof data43 === 'string') {
+                    if (data43.length > 63) {
+                      const err107 = {
+                        instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                        schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err107];
+                      } else {
+                        vErrors.push(err107);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err108 = {
+                      instancePath: instancePath + '/spec/clusterServices/' + i6 + '/name',
+                      schemaPath: '#/properties/spec/properties/clusterServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err108];
+                    } else {
+                      vErrors.push(err108);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err107 = {
+                const err109 = {
                   instancePath: instancePath + '/spec/clusterServices/' + i6,
                   schemaPath: '#/properties/spec/properties/clusterServices/items/type',
                   keyword: 'type',
@@ -38801,15 +38835,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err107];
+                  vErrors = [err109];
                 } else {
-                  vErrors.push(err107);
+                  vErrors.push(err109);
                 }
                 errors++;
               }
             }
           } else {
-            const err108 = {
+            const err110 = {
               instancePath: instancePath + '/spec/clusterServices',
               schemaPath: '#/properties/spec/properties/clusterServices/type',
               keyword: 'type',
@@ -38817,18 +38851,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err108];
+              vErrors = [err110];
             } else {
-              vErrors.push(err108);
+              vErrors.push(err110);
             }
             errors++;
           }
         }
         if (data3.dns !== undefined) {
-          const data43 = data3.dns;
-          if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-            if (data43.service === undefined) {
-              const err109 = {
+          const data44 = data3.dns;
+          if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+            if (data44.service === undefined) {
+              const err111 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -38836,14 +38870,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'service' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err109];
+                vErrors = [err111];
               } else {
-                vErrors.push(err109);
+                vErrors.push(err111);
               }
               errors++;
             }
-            if (data43.retentionSeconds === undefined) {
-              const err110 = {
+            if (data44.retentionSeconds === undefined) {
+              const err112 = {
                 instancePath: instancePath + '/spec/dns',
                 schemaPath: '#/properties/spec/properties/dns/required',
                 keyword: 'required',
@@ -38851,15 +38885,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retentionSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err110];
+                vErrors = [err112];
               } else {
-                vErrors.push(err110);
+                vErrors.push(err112);
               }
               errors++;
             }
-            for (const key6 in data43) {
+            for (const key6 in data44) {
               if (!(key6 === 'service' || key6 === 'clusterDomain' || key6 === 'retentionSeconds')) {
-                const err111 = {
+                const err113 = {
                   instancePath: instancePath + '/spec/dns',
                   schemaPath: '#/properties/spec/properties/dns/additionalProperties',
                   keyword: 'additionalProperties',
@@ -38867,18 +38901,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err111];
+                  vErrors = [err113];
                 } else {
-                  vErrors.push(err111);
+                  vErrors.push(err113);
                 }
                 errors++;
               }
             }
-            if (data43.service !== undefined) {
-              const data44 = data43.service;
-              if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
-                if (data44.namespace === undefined) {
-                  const err112 = {
+            if (data44.service !== undefined) {
+              const data45 = data44.service;
+              if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+                if (data45.namespace === undefined) {
+                  const err114 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38886,14 +38920,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err112];
+                    vErrors = [err114];
                   } else {
-                    vErrors.push(err112);
+                    vErrors.push(err114);
                   }
                   errors++;
                 }
-                if (data44.name === undefined) {
-                  const err113 = {
+                if (data45.name === undefined) {
+                  const err115 = {
                     instancePath: instancePath + '/spec/dns/service',
                     schemaPath: '#/properties/spec/properties/dns/properties/service/required',
                     keyword: 'required',
@@ -38901,55 +38935,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err113];
+                    vErrors = [err115];
                   } else {
-                    vErrors.push(err113);
+                    vErrors.push(err115);
                   }
                   errors++;
                 }
-                for (const key7 in data44) {
+                for (const key7 in data45) {
                   if (!(key7 === 'namespace' || key7 === 'name')) {
-                    const err114 = {
+                    const err116 = {
                       instancePath: instancePath + '/spec/dns/service',
                       schemaPath: '#/properties/spec/properties/dns/properties/service/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key7 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err114];
-                    } else {
-                      vErrors.push(err114);
-                    }
-                    errors++;
-                  }
-                }
-                if (data44.namespace !== undefined) {
-                  const data45 = data44.namespace;
-                  if (typeof data45 === 'string') {
-                    if (data45.length > 63) {
-                      const err115 = {
-                        instancePath: instancePath + '/spec/dns/service/namespace',
-                        schemaPath:
-                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err115];
-                      } else {
-                        vErrors.push(err115);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err116 = {
-                      instancePath: instancePath + '/spec/dns/service/namespace',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err116];
@@ -38959,13 +38958,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data44.name !== undefined) {
-                  const data46 = data44.name;
+                if (data45.namespace !== undefined) {
+                  const data46 = data45.namespace;
                   if (typeof data46 === 'string') {
                     if (data46.length > 63) {
                       const err117 = {
-                        instancePath: instancePath + '/spec/dns/service/name',
-                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/dns/service/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/dns/properties/service/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -38979,8 +38979,8 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err118 = {
-                      instancePath: instancePath + '/spec/dns/service/name',
-                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      instancePath: instancePath + '/spec/dns/service/namespace',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -38993,47 +38993,47 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data45.name !== undefined) {
+                  const data47 = data45.name;
+                  if (typeof data47 === 'string') {
+                    if (data47.length > 63) {
+                      const err119 = {
+                        instancePath: instancePath + '/spec/dns/service/name',
+                        schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err119];
+                      } else {
+                        vErrors.push(err119);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err120 = {
+                      instancePath: instancePath + '/spec/dns/service/name',
+                      schemaPath: '#/properties/spec/properties/dns/properties/service/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err120];
+                    } else {
+                      vErrors.push(err120);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err119 = {
+                const err121 = {
                   instancePath: instancePath + '/spec/dns/service',
                   schemaPath: '#/properties/spec/properties/dns/properties/service/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err119];
-                } else {
-                  vErrors.push(err119);
-                }
-                errors++;
-              }
-            }
-            if (data43.clusterDomain !== undefined) {
-              const data47 = data43.clusterDomain;
-              if (typeof data47 === 'string') {
-                if (data47.length > 253) {
-                  const err120 = {
-                    instancePath: instancePath + '/spec/dns/clusterDomain',
-                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err120];
-                  } else {
-                    vErrors.push(err120);
-                  }
-                  errors++;
-                }
-              } else {
-                const err121 = {
-                  instancePath: instancePath + '/spec/dns/clusterDomain',
-                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err121];
@@ -39043,10 +39043,44 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data43.retentionSeconds !== undefined) {
-              const data48 = data43.retentionSeconds;
-              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
-                const err122 = {
+            if (data44.clusterDomain !== undefined) {
+              const data48 = data44.clusterDomain;
+              if (typeof data48 === 'string') {
+                if (data48.length > 253) {
+                  const err122 = {
+                    instancePath: instancePath + '/spec/dns/clusterDomain',
+                    schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err122];
+                  } else {
+                    vErrors.push(err122);
+                  }
+                  errors++;
+                }
+              } else {
+                const err123 = {
+                  instancePath: instancePath + '/spec/dns/clusterDomain',
+                  schemaPath: '#/properties/spec/properties/dns/properties/clusterDomain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err123];
+                } else {
+                  vErrors.push(err123);
+                }
+                errors++;
+              }
+            }
+            if (data44.retentionSeconds !== undefined) {
+              const data49 = data44.retentionSeconds;
+              if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
+                const err124 = {
                   instancePath: instancePath + '/spec/dns/retentionSeconds',
                   schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/type',
                   keyword: 'type',
@@ -39054,15 +39088,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err122];
+                  vErrors = [err124];
                 } else {
-                  vErrors.push(err122);
+                  vErrors.push(err124);
                 }
                 errors++;
               }
-              if (typeof data48 == 'number' && isFinite(data48)) {
-                if (data48 > 604800 || isNaN(data48)) {
-                  const err123 = {
+              if (typeof data49 == 'number' && isFinite(data49)) {
+                if (data49 > 604800 || isNaN(data49)) {
+                  const err125 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/maximum',
                     keyword: 'maximum',
@@ -39070,14 +39104,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 604800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err123];
+                    vErrors = [err125];
                   } else {
-                    vErrors.push(err123);
+                    vErrors.push(err125);
                   }
                   errors++;
                 }
-                if (data48 < 60 || isNaN(data48)) {
-                  const err124 = {
+                if (data49 < 60 || isNaN(data49)) {
+                  const err126 = {
                     instancePath: instancePath + '/spec/dns/retentionSeconds',
                     schemaPath: '#/properties/spec/properties/dns/properties/retentionSeconds/minimum',
                     keyword: 'minimum',
@@ -39085,16 +39119,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 60',
                   };
                   if (vErrors === null) {
-                    vErrors = [err124];
+                    vErrors = [err126];
                   } else {
-                    vErrors.push(err124);
+                    vErrors.push(err126);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err125 = {
+            const err127 = {
               instancePath: instancePath + '/spec/dns',
               schemaPath: '#/properties/spec/properties/dns/type',
               keyword: 'type',
@@ -39102,17 +39136,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err125];
+              vErrors = [err127];
             } else {
-              vErrors.push(err125);
+              vErrors.push(err127);
             }
             errors++;
           }
         }
         if (data3.flowHistoryMinutes !== undefined) {
-          const data49 = data3.flowHistoryMinutes;
-          if (!(typeof data49 == 'number' && !(data49 % 1) && !isNaN(data49) && isFinite(data49))) {
-            const err126 = {
+          const data50 = data3.flowHistoryMinutes;
+          if (!(typeof data50 == 'number' && !(data50 % 1) && !isNaN(data50) && isFinite(data50))) {
+            const err128 = {
               instancePath: instancePath + '/spec/flowHistoryMinutes',
               schemaPath: '#/properties/spec/properties/flowHistoryMinutes/type',
               keyword: 'type',
@@ -39120,55 +39154,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err126];
+              vErrors = [err128];
             } else {
-              vErrors.push(err126);
+              vErrors.push(err128);
             }
             errors++;
           }
-          if (typeof data49 == 'number' && isFinite(data49)) {
-            if (data49 > 60 || isNaN(data49)) {
-              const err127 = {
+          if (typeof data50 == 'number' && isFinite(data50)) {
+            if (data50 > 60 || isNaN(data50)) {
+              const err129 = {
                 instancePath: instancePath + '/spec/flowHistoryMinutes',
                 schemaPath: '#/properties/spec/properties/flowHistoryMinutes/maximum',
                 keyword: 'maximum',
                 params: { comparison: '<=', limit: 60 },
                 message: 'must be <= 60',
-              };
-              if (vErrors === null) {
-                vErrors = [err127];
-              } else {
-                vErrors.push(err127);
-              }
-              errors++;
-            }
-            if (data49 < 1 || isNaN(data49)) {
-              const err128 = {
-                instancePath: instancePath + '/spec/flowHistoryMinutes',
-                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
-                keyword: 'minimum',
-                params: { comparison: '>=', limit: 1 },
-                message: 'must be >= 1',
-              };
-              if (vErrors === null) {
-                vErrors = [err128];
-              } else {
-                vErrors.push(err128);
-              }
-              errors++;
-            }
-          }
-        }
-        if (data3.bfd !== undefined) {
-          const data50 = data3.bfd;
-          if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-            if (data50.minRxMilliseconds === undefined) {
-              const err129 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minRxMilliseconds' },
-                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err129];
@@ -39177,13 +39176,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data50.minTxMilliseconds === undefined) {
+            if (data50 < 1 || isNaN(data50)) {
               const err130 = {
-                instancePath: instancePath + '/spec/bfd',
-                schemaPath: '#/properties/spec/properties/bfd/required',
-                keyword: 'required',
-                params: { missingProperty: 'minTxMilliseconds' },
-                message: "must have required property '" + 'minTxMilliseconds' + "'",
+                instancePath: instancePath + '/spec/flowHistoryMinutes',
+                schemaPath: '#/properties/spec/properties/flowHistoryMinutes/minimum',
+                keyword: 'minimum',
+                params: { comparison: '>=', limit: 1 },
+                message: 'must be >= 1',
               };
               if (vErrors === null) {
                 vErrors = [err130];
@@ -39192,13 +39191,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            if (data50.multiplier === undefined) {
+          }
+        }
+        if (data3.bfd !== undefined) {
+          const data51 = data3.bfd;
+          if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+            if (data51.minRxMilliseconds === undefined) {
               const err131 = {
                 instancePath: instancePath + '/spec/bfd',
                 schemaPath: '#/properties/spec/properties/bfd/required',
                 keyword: 'required',
-                params: { missingProperty: 'multiplier' },
-                message: "must have required property '" + 'multiplier' + "'",
+                params: { missingProperty: 'minRxMilliseconds' },
+                message: "must have required property '" + 'minRxMilliseconds' + "'",
               };
               if (vErrors === null) {
                 vErrors = [err131];
@@ -39207,9 +39211,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               }
               errors++;
             }
-            for (const key8 in data50) {
+            if (data51.minTxMilliseconds === undefined) {
+              const err132 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'minTxMilliseconds' },
+                message: "must have required property '" + 'minTxMilliseconds' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err132];
+              } else {
+                vErrors.push(err132);
+              }
+              errors++;
+            }
+            if (data51.multiplier === undefined) {
+              const err133 = {
+                instancePath: instancePath + '/spec/bfd',
+                schemaPath: '#/properties/spec/properties/bfd/required',
+                keyword: 'required',
+                params: { missingProperty: 'multiplier' },
+                message: "must have required property '" + 'multiplier' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err133];
+              } else {
+                vErrors.push(err133);
+              }
+              errors++;
+            }
+            for (const key8 in data51) {
               if (!(key8 === 'minRxMilliseconds' || key8 === 'minTxMilliseconds' || key8 === 'multiplier')) {
-                const err132 = {
+                const err134 = {
                   instancePath: instancePath + '/spec/bfd',
                   schemaPath: '#/properties/spec/properties/bfd/additionalProperties',
                   keyword: 'additionalProperties',
@@ -39217,17 +39251,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err132];
+                  vErrors = [err134];
                 } else {
-                  vErrors.push(err132);
+                  vErrors.push(err134);
                 }
                 errors++;
               }
             }
-            if (data50.minRxMilliseconds !== undefined) {
-              const data51 = data50.minRxMilliseconds;
-              if (!(typeof data51 == 'number' && !(data51 % 1) && !isNaN(data51) && isFinite(data51))) {
-                const err133 = {
+            if (data51.minRxMilliseconds !== undefined) {
+              const data52 = data51.minRxMilliseconds;
+              if (!(typeof data52 == 'number' && !(data52 % 1) && !isNaN(data52) && isFinite(data52))) {
+                const err135 = {
                   instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                   schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/type',
                   keyword: 'type',
@@ -39235,15 +39269,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err133];
+                  vErrors = [err135];
                 } else {
-                  vErrors.push(err133);
+                  vErrors.push(err135);
                 }
                 errors++;
               }
-              if (typeof data51 == 'number' && isFinite(data51)) {
-                if (data51 > 60000 || isNaN(data51)) {
-                  const err134 = {
+              if (typeof data52 == 'number' && isFinite(data52)) {
+                if (data52 > 60000 || isNaN(data52)) {
+                  const err136 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/maximum',
                     keyword: 'maximum',
@@ -39251,54 +39285,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err134];
+                    vErrors = [err136];
                   } else {
-                    vErrors.push(err134);
+                    vErrors.push(err136);
                   }
                   errors++;
                 }
-                if (data51 < 100 || isNaN(data51)) {
-                  const err135 = {
+                if (data52 < 100 || isNaN(data52)) {
+                  const err137 = {
                     instancePath: instancePath + '/spec/bfd/minRxMilliseconds',
                     schemaPath: '#/properties/spec/properties/bfd/properties/minRxMilliseconds/minimum',
                     keyword: 'minimum',
                     params: { comparison: '>=', limit: 100 },
                     message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err135];
-                  } else {
-                    vErrors.push(err135);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data50.minTxMilliseconds !== undefined) {
-              const data52 = data50.minTxMilliseconds;
-              if (!(typeof data52 == 'number' && !(data52 % 1) && !isNaN(data52) && isFinite(data52))) {
-                const err136 = {
-                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err136];
-                } else {
-                  vErrors.push(err136);
-                }
-                errors++;
-              }
-              if (typeof data52 == 'number' && isFinite(data52)) {
-                if (data52 > 60000 || isNaN(data52)) {
-                  const err137 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 60000 },
-                    message: 'must be <= 60000',
                   };
                   if (vErrors === null) {
                     vErrors = [err137];
@@ -39307,48 +39306,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data52 < 100 || isNaN(data52)) {
-                  const err138 = {
-                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 100 },
-                    message: 'must be >= 100',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err138];
-                  } else {
-                    vErrors.push(err138);
-                  }
-                  errors++;
-                }
               }
             }
-            if (data50.multiplier !== undefined) {
-              const data53 = data50.multiplier;
+            if (data51.minTxMilliseconds !== undefined) {
+              const data53 = data51.minTxMilliseconds;
               if (!(typeof data53 == 'number' && !(data53 % 1) && !isNaN(data53) && isFinite(data53))) {
-                const err139 = {
-                  instancePath: instancePath + '/spec/bfd/multiplier',
-                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                const err138 = {
+                  instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/type',
                   keyword: 'type',
                   params: { type: 'integer' },
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err139];
+                  vErrors = [err138];
                 } else {
-                  vErrors.push(err139);
+                  vErrors.push(err138);
                 }
                 errors++;
               }
               if (typeof data53 == 'number' && isFinite(data53)) {
-                if (data53 > 20 || isNaN(data53)) {
-                  const err140 = {
-                    instancePath: instancePath + '/spec/bfd/multiplier',
-                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                if (data53 > 60000 || isNaN(data53)) {
+                  const err139 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/maximum',
                     keyword: 'maximum',
-                    params: { comparison: '<=', limit: 20 },
-                    message: 'must be <= 20',
+                    params: { comparison: '<=', limit: 60000 },
+                    message: 'must be <= 60000',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err139];
+                  } else {
+                    vErrors.push(err139);
+                  }
+                  errors++;
+                }
+                if (data53 < 100 || isNaN(data53)) {
+                  const err140 = {
+                    instancePath: instancePath + '/spec/bfd/minTxMilliseconds',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/minTxMilliseconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 100 },
+                    message: 'must be >= 100',
                   };
                   if (vErrors === null) {
                     vErrors = [err140];
@@ -39357,8 +39356,43 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data53 < 2 || isNaN(data53)) {
-                  const err141 = {
+              }
+            }
+            if (data51.multiplier !== undefined) {
+              const data54 = data51.multiplier;
+              if (!(typeof data54 == 'number' && !(data54 % 1) && !isNaN(data54) && isFinite(data54))) {
+                const err141 = {
+                  instancePath: instancePath + '/spec/bfd/multiplier',
+                  schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err141];
+                } else {
+                  vErrors.push(err141);
+                }
+                errors++;
+              }
+              if (typeof data54 == 'number' && isFinite(data54)) {
+                if (data54 > 20 || isNaN(data54)) {
+                  const err142 = {
+                    instancePath: instancePath + '/spec/bfd/multiplier',
+                    schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 20 },
+                    message: 'must be <= 20',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err142];
+                  } else {
+                    vErrors.push(err142);
+                  }
+                  errors++;
+                }
+                if (data54 < 2 || isNaN(data54)) {
+                  const err143 = {
                     instancePath: instancePath + '/spec/bfd/multiplier',
                     schemaPath: '#/properties/spec/properties/bfd/properties/multiplier/minimum',
                     keyword: 'minimum',
@@ -39366,16 +39400,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 2',
                   };
                   if (vErrors === null) {
-                    vErrors = [err141];
+                    vErrors = [err143];
                   } else {
-                    vErrors.push(err141);
+                    vErrors.push(err143);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err142 = {
+            const err144 = {
               instancePath: instancePath + '/spec/bfd',
               schemaPath: '#/properties/spec/properties/bfd/type',
               keyword: 'type',
@@ -39383,18 +39417,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err142];
+              vErrors = [err144];
             } else {
-              vErrors.push(err142);
+              vErrors.push(err144);
             }
             errors++;
           }
         }
         if (data3.mirroring !== undefined) {
-          const data54 = data3.mirroring;
-          if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-            if (data54.nodeInterfaces === undefined) {
-              const err143 = {
+          const data55 = data3.mirroring;
+          if (data55 && typeof data55 == 'object' && !Array.isArray(data55)) {
+            if (data55.nodeInterfaces === undefined) {
+              const err145 = {
                 instancePath: instancePath + '/spec/mirroring',
                 schemaPath: '#/properties/spec/properties/mirroring/required',
                 keyword: 'required',
@@ -39402,13 +39436,13 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'nodeInterfaces' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err143];
+                vErrors = [err145];
               } else {
-                vErrors.push(err143);
+                vErrors.push(err145);
               }
               errors++;
             }
-            for (const key9 in data54) {
+            for (const key9 in data55) {
               if (
                 !(
                   key9 === 'nodeInterfaces' ||
@@ -39418,47 +39452,12 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   key9 === 'sessionsPerNamespace'
                 )
               ) {
-                const err144 = {
+                const err146 = {
                   instancePath: instancePath + '/spec/mirroring',
                   schemaPath: '#/properties/spec/properties/mirroring/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key9 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err144];
-                } else {
-                  vErrors.push(err144);
-                }
-                errors++;
-              }
-            }
-            if (data54.nodeInterfaces !== undefined) {
-              const data55 = data54.nodeInterfaces;
-              if (typeof data55 !== 'string') {
-                const err145 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err145];
-                } else {
-                  vErrors.push(err145);
-                }
-                errors++;
-              }
-              if (!(data55 === 'Allowed' || data55 === 'Denied')) {
-                const err146 = {
-                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
-                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err146];
@@ -39468,11 +39467,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data54.collectors !== undefined) {
-              const data56 = data54.collectors;
-              if (Array.isArray(data56)) {
-                if (data56.length > 32) {
-                  const err147 = {
+            if (data55.nodeInterfaces !== undefined) {
+              const data56 = data55.nodeInterfaces;
+              if (typeof data56 !== 'string') {
+                const err147 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err147];
+                } else {
+                  vErrors.push(err147);
+                }
+                errors++;
+              }
+              if (!(data56 === 'Allowed' || data56 === 'Denied')) {
+                const err148 = {
+                  instancePath: instancePath + '/spec/mirroring/nodeInterfaces',
+                  schemaPath: '#/properties/spec/properties/mirroring/properties/nodeInterfaces/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema32.properties.spec.properties.mirroring.properties.nodeInterfaces.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err148];
+                } else {
+                  vErrors.push(err148);
+                }
+                errors++;
+              }
+            }
+            if (data55.collectors !== undefined) {
+              const data57 = data55.collectors;
+              if (Array.isArray(data57)) {
+                if (data57.length > 32) {
+                  const err149 = {
                     instancePath: instancePath + '/spec/mirroring/collectors',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/maxItems',
                     keyword: 'maxItems',
@@ -39480,18 +39514,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 32 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err147];
+                    vErrors = [err149];
                   } else {
-                    vErrors.push(err147);
+                    vErrors.push(err149);
                   }
                   errors++;
                 }
-                const len7 = data56.length;
+                const len7 = data57.length;
                 for (let i7 = 0; i7 < len7; i7++) {
-                  const data57 = data56[i7];
-                  if (typeof data57 === 'string') {
-                    if (data57.length > 64) {
-                      const err148 = {
+                  const data58 = data57[i7];
+                  if (typeof data58 === 'string') {
+                    if (data58.length > 64) {
+                      const err150 = {
                         instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/maxLength',
                         keyword: 'maxLength',
@@ -39499,14 +39533,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err148];
+                        vErrors = [err150];
                       } else {
-                        vErrors.push(err148);
+                        vErrors.push(err150);
                       }
                       errors++;
                     }
                   } else {
-                    const err149 = {
+                    const err151 = {
                       instancePath: instancePath + '/spec/mirroring/collectors/' + i7,
                       schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/items/type',
                       keyword: 'type',
@@ -39514,25 +39548,25 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err149];
+                      vErrors = [err151];
                     } else {
-                      vErrors.push(err149);
+                      vErrors.push(err151);
                     }
                     errors++;
                   }
                 }
-                let i8 = data56.length;
+                let i8 = data57.length;
                 let j0;
                 if (i8 > 1) {
                   const indices0 = {};
                   for (; i8--; ) {
-                    const item0 = data56[i8];
+                    const item0 = data57[i8];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err150 = {
+                      const err152 = {
                         instancePath: instancePath + '/spec/mirroring/collectors',
                         schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/uniqueItems',
                         keyword: 'uniqueItems',
@@ -39540,9 +39574,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i8 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err150];
+                        vErrors = [err152];
                       } else {
-                        vErrors.push(err150);
+                        vErrors.push(err152);
                       }
                       errors++;
                       break;
@@ -39551,7 +39585,7 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                 }
               } else {
-                const err151 = {
+                const err153 = {
                   instancePath: instancePath + '/spec/mirroring/collectors',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/collectors/type',
                   keyword: 'type',
@@ -39559,19 +39593,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err151];
+                  vErrors = [err153];
                 } else {
-                  vErrors.push(err151);
+                  vErrors.push(err153);
                 }
                 errors++;
               }
             }
-            if (data54.namespaceSelector !== undefined) {
-              const data58 = data54.namespaceSelector;
-              if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
-                for (const key10 in data58) {
+            if (data55.namespaceSelector !== undefined) {
+              const data59 = data55.namespaceSelector;
+              if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
+                for (const key10 in data59) {
                   if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
-                    const err152 = {
+                    const err154 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/additionalProperties',
@@ -39580,18 +39614,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err152];
+                      vErrors = [err154];
                     } else {
-                      vErrors.push(err152);
+                      vErrors.push(err154);
                     }
                     errors++;
                   }
                 }
-                if (data58.matchLabels !== undefined) {
-                  const data59 = data58.matchLabels;
-                  if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
-                    if (Object.keys(data59).length > 32) {
-                      const err153 = {
+                if (data59.matchLabels !== undefined) {
+                  const data60 = data59.matchLabels;
+                  if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
+                    if (Object.keys(data60).length > 32) {
+                      const err155 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -39600,17 +39634,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 32 properties',
                       };
                       if (vErrors === null) {
-                        vErrors = [err153];
+                        vErrors = [err155];
                       } else {
-                        vErrors.push(err153);
+                        vErrors.push(err155);
                       }
                       errors++;
                     }
-                    for (const key11 in data59) {
-                      const data60 = data59[key11];
-                      if (typeof data60 === 'string') {
-                        if (data60.length > 63) {
-                          const err154 = {
+                    for (const key11 in data60) {
+                      const data61 = data60[key11];
+                      if (typeof data61 === 'string') {
+                        if (data61.length > 63) {
+                          const err156 = {
                             instancePath:
                               instancePath +
                               '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -39622,14 +39656,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err154];
+                            vErrors = [err156];
                           } else {
-                            vErrors.push(err154);
+                            vErrors.push(err156);
                           }
                           errors++;
                         }
                       } else {
-                        const err155 = {
+                        const err157 = {
                           instancePath:
                             instancePath +
                             '/spec/mirroring/namespaceSelector/matchLabels/' +
@@ -39641,15 +39675,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err155];
+                          vErrors = [err157];
                         } else {
-                          vErrors.push(err155);
+                          vErrors.push(err157);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err156 = {
+                    const err158 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchLabels',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchLabels/type',
@@ -39658,18 +39692,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err156];
+                      vErrors = [err158];
                     } else {
-                      vErrors.push(err156);
+                      vErrors.push(err158);
                     }
                     errors++;
                   }
                 }
-                if (data58.matchExpressions !== undefined) {
-                  const data61 = data58.matchExpressions;
-                  if (Array.isArray(data61)) {
-                    if (data61.length > 16) {
-                      const err157 = {
+                if (data59.matchExpressions !== undefined) {
+                  const data62 = data59.matchExpressions;
+                  if (Array.isArray(data62)) {
+                    if (data62.length > 16) {
+                      const err159 = {
                         instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                         schemaPath:
                           '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/maxItems',
@@ -39678,18 +39712,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err157];
+                        vErrors = [err159];
                       } else {
-                        vErrors.push(err157);
+                        vErrors.push(err159);
                       }
                       errors++;
                     }
-                    const len8 = data61.length;
+                    const len8 = data62.length;
                     for (let i9 = 0; i9 < len8; i9++) {
-                      const data62 = data61[i9];
-                      if (data62 && typeof data62 == 'object' && !Array.isArray(data62)) {
-                        if (data62.key === undefined) {
-                          const err158 = {
+                      const data63 = data62[i9];
+                      if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                        if (data63.key === undefined) {
+                          const err160 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39698,14 +39732,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'key' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err158];
+                            vErrors = [err160];
                           } else {
-                            vErrors.push(err158);
+                            vErrors.push(err160);
                           }
                           errors++;
                         }
-                        if (data62.operator === undefined) {
-                          const err159 = {
+                        if (data63.operator === undefined) {
+                          const err161 = {
                             instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/required',
@@ -39714,59 +39748,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: "must have required property '" + 'operator' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err159];
+                            vErrors = [err161];
                           } else {
-                            vErrors.push(err159);
+                            vErrors.push(err161);
                           }
                           errors++;
                         }
-                        for (const key12 in data62) {
+                        for (const key12 in data63) {
                           if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
-                            const err160 = {
+                            const err162 = {
                               instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                               schemaPath:
                                 '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                               keyword: 'additionalProperties',
                               params: { additionalProperty: key12 },
                               message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err160];
-                            } else {
-                              vErrors.push(err160);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data62.key !== undefined) {
-                          const data63 = data62.key;
-                          if (typeof data63 === 'string') {
-                            if (data63.length > 317) {
-                              const err161 = {
-                                instancePath:
-                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                                schemaPath:
-                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 317 },
-                                message: 'must NOT have more than 317 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err161];
-                              } else {
-                                vErrors.push(err161);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err162 = {
-                              instancePath:
-                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
-                              schemaPath:
-                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err162];
@@ -39776,10 +39772,48 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             errors++;
                           }
                         }
-                        if (data62.operator !== undefined) {
-                          const data64 = data62.operator;
-                          if (typeof data64 !== 'string') {
-                            const err163 = {
+                        if (data63.key !== undefined) {
+                          const data64 = data63.key;
+                          if (typeof data64 === 'string') {
+                            if (data64.length > 317) {
+                              const err163 = {
+                                instancePath:
+                                  instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err163];
+                              } else {
+                                vErrors.push(err163);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err164 = {
+                              instancePath:
+                                instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err164];
+                            } else {
+                              vErrors.push(err164);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data63.operator !== undefined) {
+                          const data65 = data63.operator;
+                          if (typeof data65 !== 'string') {
+                            const err165 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39789,16 +39823,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err163];
+                              vErrors = [err165];
                             } else {
-                              vErrors.push(err163);
+                              vErrors.push(err165);
                             }
                             errors++;
                           }
                           if (
-                            !(data64 === 'In' || data64 === 'NotIn' || data64 === 'Exists' || data64 === 'DoesNotExist')
+                            !(data65 === 'In' || data65 === 'NotIn' || data65 === 'Exists' || data65 === 'DoesNotExist')
                           ) {
-                            const err164 = {
+                            const err166 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/operator',
                               schemaPath:
@@ -39812,18 +39846,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err164];
+                              vErrors = [err166];
                             } else {
-                              vErrors.push(err164);
+                              vErrors.push(err166);
                             }
                             errors++;
                           }
                         }
-                        if (data62.values !== undefined) {
-                          const data65 = data62.values;
-                          if (Array.isArray(data65)) {
-                            if (data65.length > 32) {
-                              const err165 = {
+                        if (data63.values !== undefined) {
+                          const data66 = data63.values;
+                          if (Array.isArray(data66)) {
+                            if (data66.length > 32) {
+                              const err167 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                                 schemaPath:
@@ -39833,18 +39867,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 32 items',
                               };
                               if (vErrors === null) {
-                                vErrors = [err165];
+                                vErrors = [err167];
                               } else {
-                                vErrors.push(err165);
+                                vErrors.push(err167);
                               }
                               errors++;
                             }
-                            const len9 = data65.length;
+                            const len9 = data66.length;
                             for (let i10 = 0; i10 < len9; i10++) {
-                              const data66 = data65[i10];
-                              if (typeof data66 === 'string') {
-                                if (data66.length > 63) {
-                                  const err166 = {
+                              const data67 = data66[i10];
+                              if (typeof data67 === 'string') {
+                                if (data67.length > 63) {
+                                  const err168 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39858,14 +39892,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 63 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err166];
+                                    vErrors = [err168];
                                   } else {
-                                    vErrors.push(err166);
+                                    vErrors.push(err168);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err167 = {
+                                const err169 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/namespaceSelector/matchExpressions/' +
@@ -39879,15 +39913,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err167];
+                                  vErrors = [err169];
                                 } else {
-                                  vErrors.push(err167);
+                                  vErrors.push(err169);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err168 = {
+                            const err170 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9 + '/values',
                               schemaPath:
@@ -39897,15 +39931,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be array',
                             };
                             if (vErrors === null) {
-                              vErrors = [err168];
+                              vErrors = [err170];
                             } else {
-                              vErrors.push(err168);
+                              vErrors.push(err170);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err169 = {
+                        const err171 = {
                           instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/items/type',
@@ -39914,15 +39948,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err169];
+                          vErrors = [err171];
                         } else {
-                          vErrors.push(err169);
+                          vErrors.push(err171);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err170 = {
+                    const err172 = {
                       instancePath: instancePath + '/spec/mirroring/namespaceSelector/matchExpressions',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/namespaceSelector/properties/matchExpressions/type',
@@ -39931,15 +39965,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err170];
+                      vErrors = [err172];
                     } else {
-                      vErrors.push(err170);
+                      vErrors.push(err172);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err171 = {
+                const err173 = {
                   instancePath: instancePath + '/spec/mirroring/namespaceSelector',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/namespaceSelector/type',
                   keyword: 'type',
@@ -39947,53 +39981,23 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err171];
+                  vErrors = [err173];
                 } else {
-                  vErrors.push(err171);
+                  vErrors.push(err173);
                 }
                 errors++;
               }
             }
-            if (data54.nodeMirror !== undefined) {
-              const data67 = data54.nodeMirror;
-              if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
-                if (data67.nodeSelector === undefined) {
-                  const err172 = {
+            if (data55.nodeMirror !== undefined) {
+              const data68 = data55.nodeMirror;
+              if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
+                if (data68.nodeSelector === undefined) {
+                  const err174 = {
                     instancePath: instancePath + '/spec/mirroring/nodeMirror',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
                     keyword: 'required',
                     params: { missingProperty: 'nodeSelector' },
                     message: "must have required property '" + 'nodeSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err172];
-                  } else {
-                    vErrors.push(err172);
-                  }
-                  errors++;
-                }
-                if (data67.interface === undefined) {
-                  const err173 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'interface' },
-                    message: "must have required property '" + 'interface' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err173];
-                  } else {
-                    vErrors.push(err173);
-                  }
-                  errors++;
-                }
-                if (data67.direction === undefined) {
-                  const err174 = {
-                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
-                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'direction' },
-                    message: "must have required property '" + 'direction' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err174];
@@ -40002,9 +40006,39 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key13 in data67) {
+                if (data68.interface === undefined) {
+                  const err175 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'interface' },
+                    message: "must have required property '" + 'interface' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err175];
+                  } else {
+                    vErrors.push(err175);
+                  }
+                  errors++;
+                }
+                if (data68.direction === undefined) {
+                  const err176 = {
+                    instancePath: instancePath + '/spec/mirroring/nodeMirror',
+                    schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'direction' },
+                    message: "must have required property '" + 'direction' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err176];
+                  } else {
+                    vErrors.push(err176);
+                  }
+                  errors++;
+                }
+                for (const key13 in data68) {
                   if (!(key13 === 'nodeSelector' || key13 === 'interface' || key13 === 'direction')) {
-                    const err175 = {
+                    const err177 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror',
                       schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/additionalProperties',
                       keyword: 'additionalProperties',
@@ -40012,19 +40046,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err175];
+                      vErrors = [err177];
                     } else {
-                      vErrors.push(err175);
+                      vErrors.push(err177);
                     }
                     errors++;
                   }
                 }
-                if (data67.nodeSelector !== undefined) {
-                  const data68 = data67.nodeSelector;
-                  if (data68 && typeof data68 == 'object' && !Array.isArray(data68)) {
-                    for (const key14 in data68) {
+                if (data68.nodeSelector !== undefined) {
+                  const data69 = data68.nodeSelector;
+                  if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
+                    for (const key14 in data69) {
                       if (!(key14 === 'matchLabels' || key14 === 'matchExpressions')) {
-                        const err176 = {
+                        const err178 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/additionalProperties',
@@ -40033,18 +40067,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err176];
+                          vErrors = [err178];
                         } else {
-                          vErrors.push(err176);
+                          vErrors.push(err178);
                         }
                         errors++;
                       }
                     }
-                    if (data68.matchLabels !== undefined) {
-                      const data69 = data68.matchLabels;
-                      if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
-                        if (Object.keys(data69).length > 32) {
-                          const err177 = {
+                    if (data69.matchLabels !== undefined) {
+                      const data70 = data69.matchLabels;
+                      if (data70 && typeof data70 == 'object' && !Array.isArray(data70)) {
+                        if (Object.keys(data70).length > 32) {
+                          const err179 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -40053,17 +40087,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err177];
+                            vErrors = [err179];
                           } else {
-                            vErrors.push(err177);
+                            vErrors.push(err179);
                           }
                           errors++;
                         }
-                        for (const key15 in data69) {
-                          const data70 = data69[key15];
-                          if (typeof data70 === 'string') {
-                            if (data70.length > 63) {
-                              const err178 = {
+                        for (const key15 in data70) {
+                          const data71 = data70[key15];
+                          if (typeof data71 === 'string') {
+                            if (data71.length > 63) {
+                              const err180 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -40075,14 +40109,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err178];
+                                vErrors = [err180];
                               } else {
-                                vErrors.push(err178);
+                                vErrors.push(err180);
                               }
                               errors++;
                             }
                           } else {
-                            const err179 = {
+                            const err181 = {
                               instancePath:
                                 instancePath +
                                 '/spec/mirroring/nodeMirror/nodeSelector/matchLabels/' +
@@ -40094,15 +40128,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err179];
+                              vErrors = [err181];
                             } else {
-                              vErrors.push(err179);
+                              vErrors.push(err181);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err180 = {
+                        const err182 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchLabels/type',
@@ -40111,18 +40145,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err180];
+                          vErrors = [err182];
                         } else {
-                          vErrors.push(err180);
+                          vErrors.push(err182);
                         }
                         errors++;
                       }
                     }
-                    if (data68.matchExpressions !== undefined) {
-                      const data71 = data68.matchExpressions;
-                      if (Array.isArray(data71)) {
-                        if (data71.length > 16) {
-                          const err181 = {
+                    if (data69.matchExpressions !== undefined) {
+                      const data72 = data69.matchExpressions;
+                      if (Array.isArray(data72)) {
+                        if (data72.length > 16) {
+                          const err183 = {
                             instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -40131,18 +40165,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err181];
+                            vErrors = [err183];
                           } else {
-                            vErrors.push(err181);
+                            vErrors.push(err183);
                           }
                           errors++;
                         }
-                        const len10 = data71.length;
+                        const len10 = data72.length;
                         for (let i11 = 0; i11 < len10; i11++) {
-                          const data72 = data71[i11];
-                          if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
-                            if (data72.key === undefined) {
-                              const err182 = {
+                          const data73 = data72[i11];
+                          if (data73 && typeof data73 == 'object' && !Array.isArray(data73)) {
+                            if (data73.key === undefined) {
+                              const err184 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40152,14 +40186,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err182];
+                                vErrors = [err184];
                               } else {
-                                vErrors.push(err182);
+                                vErrors.push(err184);
                               }
                               errors++;
                             }
-                            if (data72.operator === undefined) {
-                              const err183 = {
+                            if (data73.operator === undefined) {
+                              const err185 = {
                                 instancePath:
                                   instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                 schemaPath:
@@ -40169,15 +40203,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err183];
+                                vErrors = [err185];
                               } else {
-                                vErrors.push(err183);
+                                vErrors.push(err185);
                               }
                               errors++;
                             }
-                            for (const key16 in data72) {
+                            for (const key16 in data73) {
                               if (!(key16 === 'key' || key16 === 'operator' || key16 === 'values')) {
-                                const err184 = {
+                                const err186 = {
                                   instancePath:
                                     instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                                   schemaPath:
@@ -40187,18 +40221,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err184];
+                                  vErrors = [err186];
                                 } else {
-                                  vErrors.push(err184);
+                                  vErrors.push(err186);
                                 }
                                 errors++;
                               }
                             }
-                            if (data72.key !== undefined) {
-                              const data73 = data72.key;
-                              if (typeof data73 === 'string') {
-                                if (data73.length > 317) {
-                                  const err185 = {
+                            if (data73.key !== undefined) {
+                              const data74 = data73.key;
+                              if (typeof data74 === 'string') {
+                                if (data74.length > 317) {
+                                  const err187 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40211,14 +40245,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err185];
+                                    vErrors = [err187];
                                   } else {
-                                    vErrors.push(err185);
+                                    vErrors.push(err187);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err186 = {
+                                const err188 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40231,17 +40265,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err186];
+                                  vErrors = [err188];
                                 } else {
-                                  vErrors.push(err186);
+                                  vErrors.push(err188);
                                 }
                                 errors++;
                               }
                             }
-                            if (data72.operator !== undefined) {
-                              const data74 = data72.operator;
-                              if (typeof data74 !== 'string') {
-                                const err187 = {
+                            if (data73.operator !== undefined) {
+                              const data75 = data73.operator;
+                              if (typeof data75 !== 'string') {
+                                const err189 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40254,21 +40288,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err187];
+                                  vErrors = [err189];
                                 } else {
-                                  vErrors.push(err187);
+                                  vErrors.push(err189);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data74 === 'In' ||
-                                  data74 === 'NotIn' ||
-                                  data74 === 'Exists' ||
-                                  data74 === 'DoesNotExist'
+                                  data75 === 'In' ||
+                                  data75 === 'NotIn' ||
+                                  data75 === 'Exists' ||
+                                  data75 === 'DoesNotExist'
                                 )
                               ) {
-                                const err188 = {
+                                const err190 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40285,18 +40319,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err188];
+                                  vErrors = [err190];
                                 } else {
-                                  vErrors.push(err188);
+                                  vErrors.push(err190);
                                 }
                                 errors++;
                               }
                             }
-                            if (data72.values !== undefined) {
-                              const data75 = data72.values;
-                              if (Array.isArray(data75)) {
-                                if (data75.length > 32) {
-                                  const err189 = {
+                            if (data73.values !== undefined) {
+                              const data76 = data73.values;
+                              if (Array.isArray(data76)) {
+                                if (data76.length > 32) {
+                                  const err191 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40309,18 +40343,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err189];
+                                    vErrors = [err191];
                                   } else {
-                                    vErrors.push(err189);
+                                    vErrors.push(err191);
                                   }
                                   errors++;
                                 }
-                                const len11 = data75.length;
+                                const len11 = data76.length;
                                 for (let i12 = 0; i12 < len11; i12++) {
-                                  const data76 = data75[i12];
-                                  if (typeof data76 === 'string') {
-                                    if (data76.length > 63) {
-                                      const err190 = {
+                                  const data77 = data76[i12];
+                                  if (typeof data77 === 'string') {
+                                    if (data77.length > 63) {
+                                      const err192 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40334,14 +40368,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err190];
+                                        vErrors = [err192];
                                       } else {
-                                        vErrors.push(err190);
+                                        vErrors.push(err192);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err191 = {
+                                    const err193 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40355,15 +40389,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err191];
+                                      vErrors = [err193];
                                     } else {
-                                      vErrors.push(err191);
+                                      vErrors.push(err193);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err192 = {
+                                const err194 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' +
@@ -40376,15 +40410,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err192];
+                                  vErrors = [err194];
                                 } else {
-                                  vErrors.push(err192);
+                                  vErrors.push(err194);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err193 = {
+                            const err195 = {
                               instancePath:
                                 instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions/' + i11,
                               schemaPath:
@@ -40394,15 +40428,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err193];
+                              vErrors = [err195];
                             } else {
-                              vErrors.push(err193);
+                              vErrors.push(err195);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err194 = {
+                        const err196 = {
                           instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/properties/matchExpressions/type',
@@ -40411,57 +40445,21 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err194];
+                          vErrors = [err196];
                         } else {
-                          vErrors.push(err194);
+                          vErrors.push(err196);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err195 = {
+                    const err197 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/nodeSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err195];
-                    } else {
-                      vErrors.push(err195);
-                    }
-                    errors++;
-                  }
-                }
-                if (data67.interface !== undefined) {
-                  const data77 = data67.interface;
-                  if (typeof data77 === 'string') {
-                    if (data77.length > 32) {
-                      const err196 = {
-                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                        schemaPath:
-                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 32 },
-                        message: 'must NOT have more than 32 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err196];
-                      } else {
-                        vErrors.push(err196);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err197 = {
-                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
-                      schemaPath:
-                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err197];
@@ -40471,10 +40469,46 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data67.direction !== undefined) {
-                  const data78 = data67.direction;
-                  if (typeof data78 !== 'string') {
-                    const err198 = {
+                if (data68.interface !== undefined) {
+                  const data78 = data68.interface;
+                  if (typeof data78 === 'string') {
+                    if (data78.length > 32) {
+                      const err198 = {
+                        instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                        schemaPath:
+                          '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err198];
+                      } else {
+                        vErrors.push(err198);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err199 = {
+                      instancePath: instancePath + '/spec/mirroring/nodeMirror/interface',
+                      schemaPath:
+                        '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/interface/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err199];
+                    } else {
+                      vErrors.push(err199);
+                    }
+                    errors++;
+                  }
+                }
+                if (data68.direction !== undefined) {
+                  const data79 = data68.direction;
+                  if (typeof data79 !== 'string') {
+                    const err200 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/type',
@@ -40483,14 +40517,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err198];
+                      vErrors = [err200];
                     } else {
-                      vErrors.push(err198);
+                      vErrors.push(err200);
                     }
                     errors++;
                   }
-                  if (!(data78 === 'Ingress' || data78 === 'Egress' || data78 === 'Both')) {
-                    const err199 = {
+                  if (!(data79 === 'Ingress' || data79 === 'Egress' || data79 === 'Both')) {
+                    const err201 = {
                       instancePath: instancePath + '/spec/mirroring/nodeMirror/direction',
                       schemaPath:
                         '#/properties/spec/properties/mirroring/properties/nodeMirror/properties/direction/enum',
@@ -40502,15 +40536,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err199];
+                      vErrors = [err201];
                     } else {
-                      vErrors.push(err199);
+                      vErrors.push(err201);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err200 = {
+                const err202 = {
                   instancePath: instancePath + '/spec/mirroring/nodeMirror',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/nodeMirror/type',
                   keyword: 'type',
@@ -40518,17 +40552,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err200];
+                  vErrors = [err202];
                 } else {
-                  vErrors.push(err200);
+                  vErrors.push(err202);
                 }
                 errors++;
               }
             }
-            if (data54.sessionsPerNamespace !== undefined) {
-              const data79 = data54.sessionsPerNamespace;
-              if (!(typeof data79 == 'number' && !(data79 % 1) && !isNaN(data79) && isFinite(data79))) {
-                const err201 = {
+            if (data55.sessionsPerNamespace !== undefined) {
+              const data80 = data55.sessionsPerNamespace;
+              if (!(typeof data80 == 'number' && !(data80 % 1) && !isNaN(data80) && isFinite(data80))) {
+                const err203 = {
                   instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                   schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/type',
                   keyword: 'type',
@@ -40536,15 +40570,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err201];
+                  vErrors = [err203];
                 } else {
-                  vErrors.push(err201);
+                  vErrors.push(err203);
                 }
                 errors++;
               }
-              if (typeof data79 == 'number' && isFinite(data79)) {
-                if (data79 > 1000 || isNaN(data79)) {
-                  const err202 = {
+              if (typeof data80 == 'number' && isFinite(data80)) {
+                if (data80 > 1000 || isNaN(data80)) {
+                  const err204 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/maximum',
                     keyword: 'maximum',
@@ -40552,14 +40586,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1000',
                   };
                   if (vErrors === null) {
-                    vErrors = [err202];
+                    vErrors = [err204];
                   } else {
-                    vErrors.push(err202);
+                    vErrors.push(err204);
                   }
                   errors++;
                 }
-                if (data79 < 0 || isNaN(data79)) {
-                  const err203 = {
+                if (data80 < 0 || isNaN(data80)) {
+                  const err205 = {
                     instancePath: instancePath + '/spec/mirroring/sessionsPerNamespace',
                     schemaPath: '#/properties/spec/properties/mirroring/properties/sessionsPerNamespace/minimum',
                     keyword: 'minimum',
@@ -40567,16 +40601,16 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 0',
                   };
                   if (vErrors === null) {
-                    vErrors = [err203];
+                    vErrors = [err205];
                   } else {
-                    vErrors.push(err203);
+                    vErrors.push(err205);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err204 = {
+            const err206 = {
               instancePath: instancePath + '/spec/mirroring',
               schemaPath: '#/properties/spec/properties/mirroring/type',
               keyword: 'type',
@@ -40584,19 +40618,19 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err204];
+              vErrors = [err206];
             } else {
-              vErrors.push(err204);
+              vErrors.push(err206);
             }
             errors++;
           }
         }
         if (data3.database !== undefined) {
-          const data80 = data3.database;
-          if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
-            for (const key17 in data80) {
+          const data81 = data3.database;
+          if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
+            for (const key17 in data81) {
               if (!(key17 === 'northbound' || key17 === 'southbound' || key17 === 'tlsSecret')) {
-                const err205 = {
+                const err207 = {
                   instancePath: instancePath + '/spec/database',
                   schemaPath: '#/properties/spec/properties/database/additionalProperties',
                   keyword: 'additionalProperties',
@@ -40604,18 +40638,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err205];
+                  vErrors = [err207];
                 } else {
-                  vErrors.push(err205);
+                  vErrors.push(err207);
                 }
                 errors++;
               }
             }
-            if (data80.northbound !== undefined) {
-              const data81 = data80.northbound;
-              if (Array.isArray(data81)) {
-                if (data81.length > 5) {
-                  const err206 = {
+            if (data81.northbound !== undefined) {
+              const data82 = data81.northbound;
+              if (Array.isArray(data82)) {
+                if (data82.length > 5) {
+                  const err208 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/maxItems',
                     keyword: 'maxItems',
@@ -40623,14 +40657,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err206];
+                    vErrors = [err208];
                   } else {
-                    vErrors.push(err206);
+                    vErrors.push(err208);
                   }
                   errors++;
                 }
-                if (data81.length < 1) {
-                  const err207 = {
+                if (data82.length < 1) {
+                  const err209 = {
                     instancePath: instancePath + '/spec/database/northbound',
                     schemaPath: '#/properties/spec/properties/database/properties/northbound/minItems',
                     keyword: 'minItems',
@@ -40638,18 +40672,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err207];
+                    vErrors = [err209];
                   } else {
-                    vErrors.push(err207);
+                    vErrors.push(err209);
                   }
                   errors++;
                 }
-                const len12 = data81.length;
+                const len12 = data82.length;
                 for (let i13 = 0; i13 < len12; i13++) {
-                  const data82 = data81[i13];
-                  if (typeof data82 === 'string') {
-                    if (data82.length > 253) {
-                      const err208 = {
+                  const data83 = data82[i13];
+                  if (typeof data83 === 'string') {
+                    if (data83.length > 253) {
+                      const err210 = {
                         instancePath: instancePath + '/spec/database/northbound/' + i13,
                         schemaPath: '#/properties/spec/properties/database/properties/northbound/items/maxLength',
                         keyword: 'maxLength',
@@ -40657,14 +40691,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err208];
+                        vErrors = [err210];
                       } else {
-                        vErrors.push(err208);
+                        vErrors.push(err210);
                       }
                       errors++;
                     }
                   } else {
-                    const err209 = {
+                    const err211 = {
                       instancePath: instancePath + '/spec/database/northbound/' + i13,
                       schemaPath: '#/properties/spec/properties/database/properties/northbound/items/type',
                       keyword: 'type',
@@ -40672,15 +40706,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err209];
+                      vErrors = [err211];
                     } else {
-                      vErrors.push(err209);
+                      vErrors.push(err211);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err210 = {
+                const err212 = {
                   instancePath: instancePath + '/spec/database/northbound',
                   schemaPath: '#/properties/spec/properties/database/properties/northbound/type',
                   keyword: 'type',
@@ -40688,18 +40722,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err210];
+                  vErrors = [err212];
                 } else {
-                  vErrors.push(err210);
+                  vErrors.push(err212);
                 }
                 errors++;
               }
             }
-            if (data80.southbound !== undefined) {
-              const data83 = data80.southbound;
-              if (Array.isArray(data83)) {
-                if (data83.length > 5) {
-                  const err211 = {
+            if (data81.southbound !== undefined) {
+              const data84 = data81.southbound;
+              if (Array.isArray(data84)) {
+                if (data84.length > 5) {
+                  const err213 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/maxItems',
                     keyword: 'maxItems',
@@ -40707,14 +40741,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 5 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err211];
+                    vErrors = [err213];
                   } else {
-                    vErrors.push(err211);
+                    vErrors.push(err213);
                   }
                   errors++;
                 }
-                if (data83.length < 1) {
-                  const err212 = {
+                if (data84.length < 1) {
+                  const err214 = {
                     instancePath: instancePath + '/spec/database/southbound',
                     schemaPath: '#/properties/spec/properties/database/properties/southbound/minItems',
                     keyword: 'minItems',
@@ -40722,18 +40756,18 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err212];
+                    vErrors = [err214];
                   } else {
-                    vErrors.push(err212);
+                    vErrors.push(err214);
                   }
                   errors++;
                 }
-                const len13 = data83.length;
+                const len13 = data84.length;
                 for (let i14 = 0; i14 < len13; i14++) {
-                  const data84 = data83[i14];
-                  if (typeof data84 === 'string') {
-                    if (data84.length > 253) {
-                      const err213 = {
+                  const data85 = data84[i14];
+                  if (typeof data85 === 'string') {
+                    if (data85.length > 253) {
+                      const err215 = {
                         instancePath: instancePath + '/spec/database/southbound/' + i14,
                         schemaPath: '#/properties/spec/properties/database/properties/southbound/items/maxLength',
                         keyword: 'maxLength',
@@ -40741,14 +40775,14 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err213];
+                        vErrors = [err215];
                       } else {
-                        vErrors.push(err213);
+                        vErrors.push(err215);
                       }
                       errors++;
                     }
                   } else {
-                    const err214 = {
+                    const err216 = {
                       instancePath: instancePath + '/spec/database/southbound/' + i14,
                       schemaPath: '#/properties/spec/properties/database/properties/southbound/items/type',
                       keyword: 'type',
@@ -40756,54 +40790,20 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err214];
+                      vErrors = [err216];
                     } else {
-                      vErrors.push(err214);
+                      vErrors.push(err216);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err215 = {
+                const err217 = {
                   instancePath: instancePath + '/spec/database/southbound',
                   schemaPath: '#/properties/spec/properties/database/properties/southbound/type',
                   keyword: 'type',
                   params: { type: 'array' },
                   message: 'must be array',
-                };
-                if (vErrors === null) {
-                  vErrors = [err215];
-                } else {
-                  vErrors.push(err215);
-                }
-                errors++;
-              }
-            }
-            if (data80.tlsSecret !== undefined) {
-              const data85 = data80.tlsSecret;
-              if (typeof data85 === 'string') {
-                if (data85.length > 253) {
-                  const err216 = {
-                    instancePath: instancePath + '/spec/database/tlsSecret',
-                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
-                    keyword: 'maxLength',
-                    params: { limit: 253 },
-                    message: 'must NOT have more than 253 characters',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err216];
-                  } else {
-                    vErrors.push(err216);
-                  }
-                  errors++;
-                }
-              } else {
-                const err217 = {
-                  instancePath: instancePath + '/spec/database/tlsSecret',
-                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err217];
@@ -40813,8 +40813,42 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data81.tlsSecret !== undefined) {
+              const data86 = data81.tlsSecret;
+              if (typeof data86 === 'string') {
+                if (data86.length > 253) {
+                  const err218 = {
+                    instancePath: instancePath + '/spec/database/tlsSecret',
+                    schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/maxLength',
+                    keyword: 'maxLength',
+                    params: { limit: 253 },
+                    message: 'must NOT have more than 253 characters',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err218];
+                  } else {
+                    vErrors.push(err218);
+                  }
+                  errors++;
+                }
+              } else {
+                const err219 = {
+                  instancePath: instancePath + '/spec/database/tlsSecret',
+                  schemaPath: '#/properties/spec/properties/database/properties/tlsSecret/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err219];
+                } else {
+                  vErrors.push(err219);
+                }
+                errors++;
+              }
+            }
           } else {
-            const err218 = {
+            const err220 = {
               instancePath: instancePath + '/spec/database',
               schemaPath: '#/properties/spec/properties/database/type',
               keyword: 'type',
@@ -40822,15 +40856,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err218];
+              vErrors = [err220];
             } else {
-              vErrors.push(err218);
+              vErrors.push(err220);
             }
             errors++;
           }
         }
       } else {
-        const err219 = {
+        const err221 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -40838,17 +40872,17 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err219];
+          vErrors = [err221];
         } else {
-          vErrors.push(err219);
+          vErrors.push(err221);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data86 = data.status;
-      if (!(data86 && typeof data86 == 'object' && !Array.isArray(data86))) {
-        const err220 = {
+      const data87 = data.status;
+      if (!(data87 && typeof data87 == 'object' && !Array.isArray(data87))) {
+        const err222 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -40856,15 +40890,15 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err220];
+          vErrors = [err222];
         } else {
-          vErrors.push(err220);
+          vErrors.push(err222);
         }
         errors++;
       }
     }
   } else {
-    const err221 = {
+    const err223 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -40872,9 +40906,9 @@ function validate31(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err221];
+      vErrors = [err223];
     } else {
-      vErrors.push(err221);
+      vErrors.push(err223);
     }
     errors++;
   }

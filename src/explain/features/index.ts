@@ -11,6 +11,7 @@ import { compatibilityView } from './compatibility.ts';
 import { dpdkView } from './dpdk.ts';
 import { egressView } from './egress.ts';
 import { encryptionView } from './encryption.ts';
+import { floodLimitView } from './flood-limit.ts';
 import { hybridView } from './hybrid.ts';
 import { machinesView } from './machines.ts';
 import { peeringsView } from './peerings.ts';
@@ -27,6 +28,7 @@ const views = [
   encryptionView,
   hybridView,
   podsView,
+  floodLimitView,
   besideView,
   machinesView,
   tenancyView,

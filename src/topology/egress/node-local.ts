@@ -1,8 +1,9 @@
 /** Destinations that pods reach through their own node, whichever way they leave their Vpc. */
 
 import { defaultName } from '../../api/index.ts';
+import { hasNewBehavior } from '../../model/compatibility.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { type Cidr, outermost, parseCidrs } from '../../net/cidr.ts';
+import { type Cidr, formatCidr, outermost, parseCidr, parseCidrs, without } from '../../net/cidr.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
 import type { Derivation } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../addressing/join-network.ts';
@@ -11,9 +12,14 @@ import { sharingVpcs } from '../addressing/service-links.ts';
 /** In its ambient mode, Istio translates the source of a kubelet's probes to these addresses. */
 export const istioProbeSources = { ipv4: '169.254.7.127', ipv6: 'fd16:9254:7127:1337:ffff:ffff:ffff:ffff' } as const;
 
+const linkLocalCidr = '169.254.0.0/18';
+
+/** Oracle Cloud serves a node's disks by iSCSI in these ranges, and other services that are for the node alone. */
+const nodeDiskCidrs = ['169.254.0.0/22', '169.254.4.0/23'];
+
 const usualCidrs = [
-  // It has the address of NodeLocal DNSCache and Istio's IPv4 source, and not the metadata address 169.254.169.254.
-  '169.254.0.0/18',
+  // They have the address of NodeLocal DNSCache and Istio's IPv4 source, and not the metadata address 169.254.169.254.
+  ...without(parseCidr(linkLocalCidr)!, parseCidrs(nodeDiskCidrs)).map(formatCidr),
   // The host's DNS resolver on Talos, to which CoreDNS forwards.
   '169.254.116.108/32',
   `${istioProbeSources.ipv6}/128`,
@@ -27,6 +33,7 @@ export const nodeLocalRanges: Derivation<Inputs, readonly Cidr[]> = {
     // The load balancers of shared Services lead to the service links on the client's node.
     const usesLinks = vpc === defaultName && world.derive(sharingVpcs, '').length > 0;
     const links = usesLinks ? Object.values(internalRanges.nodeCables) : [];
-    return outermost(parseCidrs([...(configOf(world)?.spec.nodeLocalCidrs ?? usualCidrs), ...links]));
+    const usual = hasNewBehavior(world, 'nodeLocalCidrs') ? usualCidrs : [linkLocalCidr, ...usualCidrs];
+    return outermost(parseCidrs([...(configOf(world)?.spec.nodeLocalCidrs ?? usual), ...links]));
   },
 };

@@ -2,6 +2,7 @@
  * `Service.spec.externalIPs` act on every node, and whoever may edit a Service can set them. So addresses that the cluster itself needs are
  * ignored: a Service on one of them could cut all nodes off from the API server. So are the addresses of other tenants.
  */
+import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
@@ -71,15 +72,29 @@ export const holderFor: Derivation<Inputs, string | undefined, [namespace: strin
   },
 };
 
+/** A derivation, so that other edits of the NetworkConfig concern no Service. */
+const ignoresAll: Derivation<Inputs, boolean> = {
+  name: 'ignoresExternalIPs',
+  compute: (world) => world.get('NetworkConfig', defaultName)?.spec.externalIPs === 'Ignore',
+};
+
 /** The `externalIPs` of a Service that are served. */
 export const servedExternalIPs = (world: World<Inputs>, { externalIPs, meta }: ServiceFacts): readonly string[] =>
-  externalIPs.filter((address) => world.derive(holderFor, meta.namespace, address) === undefined);
+  externalIPs.filter(
+    (address) => !world.derive(ignoresAll, '') && world.derive(holderFor, meta.namespace, address) === undefined,
+  );
 
 /** The event about the first one that is ignored. */
 export function refusedExternalIP(
   world: World<Inputs>,
   { externalIPs, meta }: ServiceFacts,
 ): { readonly reason: string; readonly message: string } | undefined {
+  if (externalIPs.length > 0 && world.derive(ignoresAll, ''))
+    return {
+      reason: 'ExternalIPIgnored',
+      message:
+        'spec.externalIPs is ignored in this cluster, because the NetworkConfig has externalIPs: Ignore. Remove the field, and use a Service of type LoadBalancer or NodePort.',
+    };
   for (const address of externalIPs) {
     const holder = world.derive(holderFor, meta.namespace, address);
     if (holder === undefined) continue;

@@ -433,6 +433,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       compatibility: { connectionRate: 'New' },
       flowHistoryMinutes: 15,
       connectionsPerPod: 50_000,
+      externalIPs: 'Ignore',
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
       dns: {
         service: { namespace: 'kube-system', name: 'kube-dns' },

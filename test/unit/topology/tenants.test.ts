@@ -1,9 +1,11 @@
 /** A tenant gets nothing that is not theirs, and no way out that the admin did not choose. */
 
 import assert from 'node:assert/strict';
+import { isInRanges } from '../../../src/net/cidr.ts';
 import { masqueradedAddresses } from '../../../src/node/egress/node-egress.ts';
 import { nodeServices } from '../../../src/node/services/node-services.ts';
 import { serviceOnNode } from '../../../src/node/services/service-on-node.ts';
+import { nodeLocalRanges } from '../../../src/topology/egress/node-local.ts';
 import { refusedExternalIP } from '../../../src/topology/services/external-ips.ts';
 import { campus, History } from '../../support/topology/history.ts';
 
@@ -77,6 +79,25 @@ describe('the address that a Service asks a Gateway for', () => {
   });
 });
 
+describe('the default of nodeLocalCidrs', () => {
+  const disks = ['169.254.0.2', '169.254.2.2', '169.254.4.2', '169.254.5.255'];
+  const services = ['169.254.7.127', '169.254.20.10', '169.254.25.10', '169.254.116.108'];
+  const reached = (config: string): readonly string[] => {
+    const { world } = History.of(...campus.slice(1), `NetworkConfig default ${config}`).now;
+    const ranges = world.derive(nodeLocalRanges, 'default');
+    return [...disks, ...services, '169.254.169.254'].filter((address) => isInRanges(ranges, address));
+  };
+
+  it("leaves out the addresses of a node's disks in a new installation", () =>
+    assert.deepEqual(reached('{} with {status: {firstRelease: 0.4.1, defaultsCreated: true}}'), services));
+
+  it('stays in an earlier installation until its admin switches', () => {
+    const earlier = 'with {status: {defaultsCreated: true}}';
+    assert.deepEqual(reached(`{} ${earlier}`), [...disks, ...services]);
+    assert.deepEqual(reached(`{compatibility: {nodeLocalCidrs: New}} ${earlier}`), services);
+  });
+});
+
 describe('externalIPs', () => {
   const withAddress = (address: string): History =>
     History.of(
@@ -92,6 +113,16 @@ describe('externalIPs', () => {
       ? ['OVN']
       : []),
   ];
+
+  it('are all ignored while the NetworkConfig says so', () => {
+    const config = (value: string) => `NetworkConfig default {serviceCidrs: [10.96.0.0/16], externalIPs: ${value}}`;
+    const ignoring = withAddress('198.51.100.7').apply(config('Ignore'));
+    assert.deepEqual(takenBy(ignoring, '198.51.100.7'), []);
+    assert.deepEqual(takenBy(ignoring, '10.96.0.9'), ['node', 'OVN']);
+    assert.match(ignoring.says('Service/t/web'), /^ExternalIPIgnored: .*externalIPs: Ignore/);
+    const serving = ignoring.apply(config('Serve'));
+    assert.deepEqual([takenBy(serving, '198.51.100.7'), serving.says('Service/t/web')], [['node', 'OVN'], '']);
+  });
 
   for (const [address, holder] of [
     ['172.30.0.11', 'node n1'],

@@ -1243,6 +1243,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       narrowWatches: { type: 'string', enum: ['Enabled', 'Disabled'] },
       routedShortcut: { type: 'string', enum: ['Enabled', 'Disabled'] },
       connectionsPerPod: { type: 'integer' },
+      externalIPs: { type: 'string', enum: ['Serve', 'Ignore'] },
       clusterServices: {
         type: 'array',
         items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },

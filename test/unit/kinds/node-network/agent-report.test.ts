@@ -134,6 +134,7 @@ describe("an agent's report on its node", () => {
     assert.deepEqual(cause({}), ['True', 'Ready', '']);
     assert.deepEqual(said()?.status, {
       chassis: 'chassis-1',
+      crowdedSubnets: undefined,
       tunnel: { address: '192.0.2.11', encapsulation: 'Geneve', mtu: 1442 },
       versions: { agent: '0.1.0', openvswitch: '3.5.0', ovn: '25.03.0', kernel: '6.1' },
       datapath: 'System',

@@ -1,0 +1,20 @@
+/** What people see of Subnets that have nearly too many interfaces on one node. */
+import { floodWarning } from '../../model/flood-limit.ts';
+import type { FeatureView } from '../feature-view.ts';
+import { marked } from '../lines.ts';
+
+/** The summary has the nodes by Subnet, and is absent if no node warns. */
+export const floodLimitView: FeatureView<{ readonly crowdedSubnets?: Readonly<Record<string, readonly string[]>> }> = {
+  status: {
+    kinds: ['NodeNetwork'],
+    read(listing) {
+      const nodes = new Map<string, readonly string[]>();
+      for (const { metadata, status } of listing.all('NodeNetwork'))
+        for (const subnet of status?.crowdedSubnets ?? [])
+          nodes.set(subnet, [...(nodes.get(subnet) ?? []), metadata.name]);
+      return nodes.size > 0 ? { crowdedSubnets: Object.fromEntries(nodes) } : {};
+    },
+    lines: ({ crowdedSubnets = {} }) =>
+      Object.entries(crowdedSubnets).map(([subnet, nodes]) => marked('warning', floodWarning(nodes, [subnet]))),
+  },
+};

@@ -1,0 +1,43 @@
+/** Warns of Subnets that have nearly too many interfaces on this node for a broadcast. */
+import { CROWDED_PORTS, floodWarning } from '../../model/flood-limit.ts';
+import { remark } from '../../model/verdict.ts';
+import type { Derivation } from '../../store/store.ts';
+import { type AgentInputs, local } from '../facts.ts';
+import type { NodeFeature } from '../feature.ts';
+import { ipBehindSandbox } from './sandbox-ip.ts';
+
+/** `maxItems` of `status.crowdedSubnets`. */
+const MOST_SUBNETS = 16;
+
+const subnetOfSandbox: Derivation<AgentInputs, string | undefined> = {
+  name: 'subnetOfSandbox',
+  compute: (world, key) => ipBehindSandbox(world, key)?.spec.subnet,
+};
+
+/** Their names, sorted. Each interface of a pod or a machine is a sandbox, whatever the type of its Subnet. */
+const crowdedSubnets: Derivation<AgentInputs, readonly string[]> = {
+  name: 'crowdedSubnets',
+  compute(world) {
+    const sandboxes = world.all('Sandbox');
+    if (sandboxes.length < CROWDED_PORTS) return [];
+    const counts = new Map<string, number>();
+    for (const key of sandboxes) {
+      const subnet = world.derive(subnetOfSandbox, key);
+      if (subnet !== undefined) counts.set(subnet, (counts.get(subnet) ?? 0) + 1);
+    }
+    const crowded = [...counts].flatMap(([subnet, count]) => (count >= CROWDED_PORTS ? subnet : []));
+    return crowded.sort().slice(0, MOST_SUBNETS);
+  },
+};
+
+/** The report has no counts, so that a new pod causes no write. */
+export const floodLimitHealth: NodeFeature = {
+  status(world) {
+    const subnets = world.derive(crowdedSubnets, local);
+    return { crowdedSubnets: subnets.length > 0 ? subnets : undefined };
+  },
+  *findings(world, node) {
+    const subnets = world.derive(crowdedSubnets, local);
+    if (subnets.length > 0) yield remark(floodWarning([node], subnets));
+  },
+};
