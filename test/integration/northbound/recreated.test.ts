@@ -1,10 +1,10 @@
 // An object that is deleted and created again gets rows with the same UUIDs and names. Even if ovn-northd is busy meanwhile, the southbound
 // database must end as it was. The objects are those of the examples. RECREATED=all tries every one of them.
 import assert from 'node:assert/strict';
-import type { Operation } from '../../../src/ovsdb/index.ts';
 import { chosenOvnBuild } from '../../../tools/ovn-packages.ts';
 import { Northd } from '../../support/bed/northd.ts';
 import { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
+import { southboundRows } from '../../support/expect/southbound-rows.ts';
 import { ControllerLine, idOf } from '../../support/laws/controller-line.ts';
 import { type AnyObject, subnet } from '../../support/laws/objects.ts';
 import { NorthboundBed } from '../../support/laws/server.ts';
@@ -37,15 +37,6 @@ const sample = [
   'Subnet/lab-benches',
 ];
 
-/** Columns of the southbound database that decide what happens to packets. */
-const compared = {
-  Port_Group: ['name', 'ports'],
-  Address_Set: ['name', 'addresses'],
-  Port_Binding: ['logical_port', 'mac', 'port_security'],
-  Load_Balancer: ['name', 'vips'],
-  Logical_Flow: ['pipeline', 'table_id', 'priority', 'match', 'actions'],
-};
-
 describe('objects that are created again while ovn-northd is busy', function () {
   this.timeout(120_000);
   let bed: NorthboundBed;
@@ -77,24 +68,7 @@ describe('objects that are created again while ovn-northd is busy', function () 
     await Promise.all([bed?.remove(), central?.remove()]);
   });
 
-  async function southbound(): Promise<ReadonlySet<string>> {
-    const selects = Object.entries(compared).map(
-      ([table, columns]): Operation => ({ op: 'select', table, where: [], columns }),
-    );
-    const results = (await northd.southbound.transact(selects)) as unknown as { rows: object[] }[];
-    const plain = (_: string, value: unknown) =>
-      value instanceof Set || value instanceof Map ? [...value].sort() : value;
-    // The names of port groups and one action contain tunnel keys, which a new switch or port may not get again.
-    return new Set(
-      results.flatMap(({ rows }) =>
-        rows.map((row) =>
-          JSON.stringify(row, plain)
-            .replace(/"name":"\d+_/, '"name":"')
-            .replace(/ecmp_reply_port = \d+/, ''),
-        ),
-      ),
-    );
-  }
+  const southbound = () => southboundRows(northd);
 
   /** Runs a deletion and a creation while ovn-northd is held, and compares the result. It raises no counter, because that can hide the fault. */
   async function assertRestored(
