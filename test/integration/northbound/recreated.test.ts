@@ -33,7 +33,8 @@ const sample = [
   'Egress/lab-orders',
   'Service/cafe/web',
   'Service/store/till',
-  'IP/bank/vault-0-t52f3ny46n',
+  // The end of an IP's name differs between the stored formats.
+  objects.map(idOf).find((id) => id.startsWith('IP/bank/vault-0-')) ?? 'IP of the pod vault-0',
   'Subnet/lab-benches',
 ];
 
