@@ -1,8 +1,10 @@
 // "npm pack" and an installation from git run this: compiles what the npm package exports, and bundles the command `subnetes`.
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 import { run } from './command.ts';
 import { bundleCommand } from './command-bundle.ts';
+import { npmLicences } from './licences.ts';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 
@@ -19,9 +21,29 @@ export async function buildPackage(): Promise<void> {
   ]);
   await Promise.all([
     readableByOldCompilers(`${root}dist/package`),
+    includeCel(`${root}dist/package`),
     // CommonJS serves both kinds of programs, and each way in which TypeScript finds modules.
     writeFile(`${root}dist/package/package.json`, '{"type": "commonjs"}\n'),
   ]);
+}
+
+/** The CEL library is an ES module, which Jest and other loaders of CommonJS cannot require. So the package has a converted copy. */
+async function includeCel(folder: string): Promise<void> {
+  const library = '@marcbachmann/cel-js';
+  const { metafile } = await build({
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    target: 'node20',
+    logLevel: 'warning',
+    absWorkingDir: root,
+    entryPoints: [library],
+    outfile: `${folder}/api/cel.js`,
+    metafile: true,
+  });
+  await writeFile(`${folder}/LICENSE.npm`, await npmLicences(Object.keys(metafile.inputs)));
+  const user = `${folder}/api/rules.js`;
+  await writeFile(user, (await readFile(user, 'utf8')).replace(`require("${library}")`, 'require("./cel.js")'));
 }
 
 /** In declarations the compiler leaves imports of `.ts` files, which only TypeScript 5 and later follows. */

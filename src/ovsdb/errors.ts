@@ -54,7 +54,7 @@ export class OvsdbDisconnectedError extends Error {
   override readonly name = 'OvsdbDisconnectedError';
   readonly sent: boolean;
 
-  constructor(reason: string, sent: boolean, options?: ErrorOptions) {
+  constructor(reason: string, sent: boolean, options?: { readonly cause?: unknown }) {
     super(`disconnected from OVSDB: ${reason}${sent ? ' (outcome unknown)' : ''}`, options);
     this.sent = sent;
   }

@@ -44,15 +44,12 @@ describe('the npm package', function () {
     const [archive] = (await readdir(project)).filter((name) => name.endsWith('.tgz'));
     assert.ok(archive);
     await writeFile(join(project, 'package.json'), '{"name": "project", "private": true}');
-    // From npm's cache where it has them: the package needs little else.
     await run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', `./${archive}`], {
       cwd: project,
     });
-    const scopes = Object.keys(packageFile.dependencies).map((name) => name.split('/')[0]);
-    assert.deepEqual(
-      (await readdir(join(project, 'node_modules'))).filter((name) => !name.startsWith('.')).sort(),
-      [...new Set([...scopes, 'subnetes'])].sort(),
-    );
+    assert.deepEqual((await readdir(join(project, 'node_modules'))).filter((name) => !name.startsWith('.')).sort(), [
+      'subnetes',
+    ]);
     // What a user of the constructs has: these come from the registry otherwise.
     await mkdir(join(project, 'node_modules/@types'));
     for (const name of ['cdk8s', 'constructs', '@types/node', 'undici-types'])
@@ -73,8 +70,14 @@ describe('the npm package', function () {
     await writeFile(join(project, 'main.mjs'), imports + topology);
     const required = imports.replace(/import (.*) from (.*);/g, 'const $1 = require($2);');
     await writeFile(join(project, 'main.cjs'), required + topology);
+    // With this flag Node.js cannot require an ES module, like Jest.
+    const flag = '--no-experimental-require-module';
     for (const file of ['main.mjs', 'main.cjs'])
-      assert.equal((await run('node', [file], { cwd: project })).stdout.trim(), '2 true function\ntrue false', file);
+      assert.equal(
+        (await run('node', [flag, file], { cwd: project })).stdout.trim(),
+        '2 true function\ntrue false',
+        file,
+      );
   });
 
   for (const { name, compiler, options } of [
@@ -84,7 +87,7 @@ describe('the npm package', function () {
     {
       name: 'classic (cdk8s init)',
       compiler: 'typescript-5',
-      options: { module: 'commonjs', moduleResolution: 'node' },
+      options: { module: 'commonjs', moduleResolution: 'node', target: 'es2017', lib: ['es2016'] },
     },
   ])
     it(`has types for the resolution ${name}`, async () => {
