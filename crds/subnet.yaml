@@ -829,6 +829,12 @@ spec:
                       message: "snatAddresses belong to mode: Centralized with snat: Enabled: change those, or remove snatAddresses"
                     - rule: "!has(self.snatExceptions) || (self.mode != 'None' && self.snat == 'Enabled')"
                       message: "snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions"
+                defaultIngress:
+                  type: string
+                  description: What an interface in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none, as if an empty policy selected it. The default is Allow.
+                  enum:
+                    - Allow
+                    - Deny
                 isolation:
                   type: object
                   description: Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too.
@@ -1036,6 +1042,9 @@ spec:
                   message: "an External Subnet needs gateways, the physical router's address in each of its cidrs: add them"
                 - rule: self.type != 'External' || has(self.vpc) || (!(has(self.default) && self.default) && !has(self.namespaceSelector) && !has(self.qos.ingress) && !has(self.qos.egress) && !has(self.mtu) && self.dhcp.mode == 'Disabled')
                   message: "an External Subnet without vpc has no pods: add vpc, or remove default, namespaceSelector, mtu, qos and dhcp"
+                - rule: "!has(self.defaultIngress) || self.defaultIngress == 'Allow' || has(self.vpc)"
+                  fieldPath: .defaultIngress
+                  message: "can't be Deny in a Subnet that is in no Vpc, because no policy applies there: remove it"
                 - rule: self.type != 'External' || (self.isolation.mode == 'Open' && self.routerAdvertisements.mode == 'Disabled' && self.egress.mode == 'Auto')
                   message: "isolation, egress and routerAdvertisements are not possible with type: External, because the physical router decides: remove them, and restrict pods with NetworkPolicies"
                 - rule: "!has(self.gateways) || self.gateways.all(g, !isIP(g) || !self.cidrs.all(c, isCIDR(c)) || self.cidrs.exists(c, cidr(c).containsIP(g)))"

@@ -188,6 +188,12 @@ spec:
                           - Gateway
                           - Nodes
                           - None
+                      defaultIngress:
+                        type: string
+                        description: What a pod in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none. The default is Allow.
+                        enum:
+                          - Allow
+                          - Deny
                       allowFrom:
                         type: array
                         description: Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
@@ -889,6 +895,12 @@ spec:
                               - Gateway
                               - Nodes
                               - None
+                          defaultIngress:
+                            type: string
+                            description: What a pod in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none. The default is Allow.
+                            enum:
+                              - Allow
+                              - Deny
                           allowFrom:
                             type: array
                             description: Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.

@@ -42,6 +42,7 @@ spec:
   cidrs:
     - 10.12.228.0/24
     - fd00:10:12:8e4::/64
+  defaultIngress: Deny
   egress:
     mode: None
   namespaceSelector:
@@ -89,6 +90,7 @@ spec:
   cidrs:
     - 10.12.179.0/24
     - fd00:10:12:19b3::/64
+  defaultIngress: Deny
   egress:
     mode: None
   namespaceSelector:
@@ -136,6 +138,7 @@ spec:
   cidrs:
     - 10.13.179.0/24
     - fd00:10:13:19b3::/64
+  defaultIngress: Deny
   egress:
     mode: None
   namespaceSelector:

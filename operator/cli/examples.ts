@@ -13,7 +13,7 @@ const examples: Readonly<Record<string, readonly string[]>> = {
   uninstall: ['uninstall --yes'],
   status: ['status --wait --timeout 2m'],
   lint: ['lint manifests/ --strict'],
-  plan: ['plan subnet.yaml', 'plan new/ --against old/', 'plan policy.yaml --watch 5m'],
+  plan: ['plan subnet.yaml', 'plan new/ --against old/ --prune', 'plan policy.yaml --watch 5m'],
   suggest: ['suggest -n shop --watch 10m > policies.yaml', 'suggest -n shop --flows flows.json --default-deny'],
   migrate: ['migrate kube-ovn exported.yaml > subnetes.yaml', 'migrate calico policies/ -o json'],
   why: ['why pod web-0 -n shop', 'why deploy/web', 'why vsub/web'],

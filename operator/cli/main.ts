@@ -256,6 +256,12 @@ command('plan', 'show what kubectl apply would do to resources, pods and OVN; ex
   .argument('<path...>', 'files, folders, or - for standard input')
   .option('--against <path...>', 'compare with these files or folders instead of the cluster')
   .option('--delete', 'show the effect of kubectl delete instead of kubectl apply')
+  .addOption(
+    new Option(
+      '--prune [path...]',
+      'also delete the objects that only these earlier manifests have (default: those of --against)',
+    ).conflicts(['delete', 'page']),
+  )
   .option('-n, --namespace <name>', 'namespace of objects without one (default: that of the context)')
   .option('--server-side', 'plan kubectl apply --server-side (default: the mode in which each object was last applied)')
   .option('--field-manager <name>', 'plan a server-side apply by this manager, such as helm (default: kubectl)')

@@ -85,6 +85,10 @@ export interface SubnetSpecProps {
    */
   readonly egress?: SubnetEgressProps;
   /**
+   * What an interface in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none, as if an empty policy selected it. The default is Allow.
+   */
+  readonly defaultIngress?: 'Allow' | 'Deny';
+  /**
    * Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too. Default: {"mode":"Open"}.
    */
   readonly isolation?: SubnetIsolationProps;

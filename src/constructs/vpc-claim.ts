@@ -64,6 +64,10 @@ export interface VpcClaimSubnetProps {
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
   /**
+   * What a pod in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none. The default is Allow.
+   */
+  readonly defaultIngress?: 'Allow' | 'Deny';
+  /**
    * Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
    */
   readonly allowFrom?: readonly string[];

@@ -1,12 +1,11 @@
 /** The policies behind the numbers that samples of their decisions have. */
 
 import type { Inputs } from '../model/facts.ts';
-import { policiesBySubject } from '../model/indexes.ts';
 import { inForce } from '../model/policies/cluster-network-policies.ts';
 import { type Decision, decisionNumber } from '../model/policies/policy-decisions.ts';
 import { compare } from '../model/precedence.ts';
 import type { World } from '../store/store.ts';
-import { isolates } from '../topology/policies/pod-set-members.ts';
+import { isolates, limitersOfSet } from '../topology/policies/pod-set-members.ts';
 
 /** What a number stands for. */
 export interface NamedDecision {
@@ -72,11 +71,7 @@ const ofPodSets = (world: World<Inputs>): readonly NamedDecision[] =>
     directions
       .filter((direction) => isolates(world, set, direction))
       .map((direction) => {
-        const { namespace, group } = world.get('PodSet', set) ?? {};
-        const policies =
-          group === undefined
-            ? world.list(policiesBySubject, set, direction).map((key) => `NetworkPolicy ${key}`)
-            : [`SecurityGroup ${namespace}/${group}`];
+        const policies = limitersOfSet(world, set, direction).map((limiter) => limiter.join(' '));
         const number = decisionNumber(`PodSet/${set}`, direction, 'Dropped');
         return { number, decision: 'Dropped', direction, rule: false, policies };
       }),

@@ -74,7 +74,7 @@ export class ClaimedNetwork extends NetworkBase {
   /** Adds a tier, a group of pods with its own Subnet. These pods accept only the connections that you allow. */
   addTier(name: string, options: ClaimedTierOptions): ClaimedTier {
     const tier = new ClaimedTier(this, name, options, this.#external);
-    // The claim follows the SecurityGroup in the output, so that no pod starts before its tier is closed.
+    // The claim follows the SecurityGroup in the output, so that a new pod has its rules when it starts.
     this.claim.addDependency(tier.securityGroup);
     return tier;
   }

@@ -61,6 +61,7 @@ export class ClaimedTier extends TierBase {
     return {
       name: this.name,
       podSelector: this._podSelector,
+      defaultIngress: 'Deny',
       ...(this._ranges.length > 0 && { cidrs: this._ranges.map(formatCidr) }),
       ...(prefixLength !== undefined && { prefixLength }),
       ...(egress === true && { egress: 'Gateway' }),

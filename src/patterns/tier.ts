@@ -42,11 +42,12 @@ export interface TierOptions extends TierBaseOptions {
   readonly egressAddress?: string | readonly string[];
   /**
    * Sets additional fields in the `spec` of the pods' Subnet. `retain` defaults to `StatefulSetsAndVirtualMachines`, so
-   * StatefulSet pods and virtual machines keep their addresses when they restart.
+   * StatefulSet pods and virtual machines keep their addresses when they restart. `defaultIngress` defaults to `Deny`, so a pod
+   * stays closed if its labels no longer match `pods`.
    */
   readonly subnet?: Pick<
     SubnetSpecProps,
-    'dhcp' | 'excludes' | 'limits' | 'mtu' | 'qos' | 'retain' | 'routerAdvertisements' | 'virtualIPs'
+    'defaultIngress' | 'dhcp' | 'excludes' | 'limits' | 'mtu' | 'qos' | 'retain' | 'routerAdvertisements' | 'virtualIPs'
   >;
 }
 
@@ -82,6 +83,7 @@ export class Tier extends TierBase {
     super(network, name, options, ['index', 'cidr', 'egress', 'egressAddress', 'subnet']);
     const { subnet = {} } = options;
     checkOptions(at(this, 'The option subnet'), subnet, [
+      'defaultIngress',
       'dhcp',
       'excludes',
       'limits',
@@ -97,7 +99,6 @@ export class Tier extends TierBase {
     this._ranges = plan.assign(this, checkedCidrs(this, options.cidr), options.index);
     this.cidrs = this._ranges.map(formatCidr);
     this.subnetName = this.securityGroup.name;
-    // The Subnet follows the SecurityGroup in the output, so that no pod starts before its tier is closed.
     this.subnet = clusterScoped(
       new Subnet(this, 'Subnet', {
         metadata: { name: this.subnetName },
@@ -107,6 +108,8 @@ export class Tier extends TierBase {
           cidrs: this.cidrs,
           namespaceSelector: { matchLabels: { [namespaceNameLabel]: network.namespaceName } },
           podSelector: this._podSelector,
+          // A pod keeps its Subnet for life, but is in the SecurityGroup only while that exists and selects the pod's labels.
+          defaultIngress: subnet.defaultIngress ?? 'Deny',
           retain: subnet.retain ?? 'StatefulSetsAndVirtualMachines',
           // In a private Vpc, `Auto` lets only the pods with a floating address leave.
           egress: egress ?? lazy(() => ({ mode: this._hasFloatingAddress ? 'Auto' : 'None' })),

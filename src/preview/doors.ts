@@ -22,7 +22,7 @@ import { placeOfPod } from '../topology/services/node-doors.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { endpointsOfService } from '../topology/services/services.ts';
 import { addressIn, type Block } from './plan/reach-probes.ts';
-import { policyVerdict } from './policy-verdict.ts';
+import { partyPodOf, policyVerdict } from './policy-verdict.ts';
 import type { Simulation } from './simulation.ts';
 
 export type Known = Pick<Simulation, 'world' | 'objects'>;
@@ -170,7 +170,7 @@ export function admits(
   node?: string,
 ): boolean {
   const from = { address: addressIn(block) ?? '', node };
-  const to = { address: '', pod: { ...pod, namespace: pod.meta.namespace } };
+  const to = { address: '', pod: partyPodOf(world, pod) };
   return policyVerdict(world, 'ingress', { from, to, protocol, port }).isAllowed;
 }
 

@@ -10,6 +10,7 @@ import { isolatedBy } from '../topology/policies/pod-set-members.ts';
 import { listedServices } from '../topology/services/cluster-services.ts';
 import { dnsService, isAroundDns } from '../topology/services/dns-service.ts';
 import { endpointsOfService, serviceRoutes } from '../topology/services/services.ts';
+import { isPlaceholder } from './assumed-services.ts';
 import { type PolicyVerdict, policyVerdict } from './policy-verdict.ts';
 
 /** The cause and its cure, without a subject; `undefined` if names should be resolved. */
@@ -25,7 +26,7 @@ export function withoutNames(
     return `Vpc ${vpc} does not use Service ${service}. Add it to spec.clusterServices of the Vpc`;
   // The kubelet's clusterDNS is usually the first ClusterIP alone.
   const [resolver] = world.get('Service', service)?.clusterIPs ?? [];
-  const family = familyOf(resolver ?? '');
+  const family = resolver === undefined || isPlaceholder(resolver) ? undefined : familyOf(resolver);
   if (family && addresses.length > 0 && !addresses.some((address) => familyOf(address) === family))
     return `the resolver ${resolver} (Service ${service}) has an ${familyName(family)} address, and the pod has none. Add an ${familyName(family)} range to spec.cidrs of the pod's Subnet and recreate the pod, unless its dnsConfig or the kubelet's clusterDNS names a resolver of its own family`;
   const ruled = clusterRuleOnDns(world, pod, addresses[0] ?? '', service);

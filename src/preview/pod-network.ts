@@ -37,7 +37,7 @@ export interface PodNetwork extends ReachedRanges {
   readonly egress: string;
   /** The same as data. */
   readonly egressPaths: readonly EgressPath[];
-  /** NetworkPolicies and SecurityGroups that limit it, by direction. */
+  /** NetworkPolicies and SecurityGroups that limit it, by direction. Without any, its Subnet if that has `defaultIngress: Deny`. */
   readonly policies: { readonly ingress: readonly string[]; readonly egress: readonly string[] };
   /** ClusterNetworkPolicies with rules for it, by direction: those of tier Admin first, which precede the other policies. */
   readonly clusterPolicies: { readonly ingress: readonly ClusterPolicy[]; readonly egress: readonly ClusterPolicy[] };

@@ -5,7 +5,7 @@
 
 import type { SecurityGroupRule } from '../api/index.ts';
 import { mainInterface } from '../model/addressing/pod-ip.ts';
-import type { Inputs } from '../model/facts.ts';
+import { type Inputs, keyOf } from '../model/facts.ts';
 import type { Flow } from '../model/flows/flow.ts';
 import type { ContainerPort, PolicyPeer } from '../model/kubernetes/kubernetes.ts';
 import { selects } from '../model/kubernetes/selector.ts';
@@ -25,8 +25,9 @@ import type { Direction, TrafficPort } from '../northbound/policy-view.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
 import { attachedVpcs, joinCidrsOf } from '../topology/addressing/join-network.ts';
+import { candidates } from '../topology/addressing/subnet-selection.ts';
 import { blockOf, strictNetworks } from '../topology/policies/node-blocks.ts';
-import { defaultGroupInterfaces } from '../topology/policies/pod-set-members.ts';
+import { defaultGroupInterfaces, subnetOfInterface } from '../topology/policies/pod-set-members.ts';
 import { attachedVpcOf } from '../topology/services/services.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -40,7 +41,16 @@ export interface PartyPod {
   /** The interface with the address, and the labels of its IP. */
   readonly interface?: string | undefined;
   readonly ipLabels?: Labels | undefined;
+  /** The Subnet of that interface. */
+  readonly subnet?: string | undefined;
 }
+
+/** The eth0 of a pod, in the Subnet that it has or would get. */
+export const partyPodOf = (world: World<Inputs>, pod: Inputs['Pod']): PartyPod => ({
+  ...pod,
+  namespace: pod.meta.namespace,
+  subnet: subnetOfInterface(world, keyOf(pod.meta)) ?? candidates(world, pod)[0],
+});
 
 /** One end of a connection. */
 export interface Party {
@@ -181,7 +191,7 @@ class Question {
     return undefined;
   }
 
-  #ofNamespace({ namespace, labels }: PartyPod): Decided | undefined {
+  #ofNamespace({ namespace, labels, subnet }: PartyPod): Decided | undefined {
     const [world, direction] = [this.#world, this.#direction];
     const said = new Map<string, boolean>();
     for (const key of this.#among?.networkPolicies ?? world.derive(keysInNamespace, 'NetworkPolicy', namespace)) {
@@ -202,7 +212,10 @@ class Question {
       const allows = rules.some((rule) => this.#groupAllows(namespace, rule));
       said.set(`SecurityGroup ${key}`, allows);
     }
-    if (said.size === 0) return undefined;
+    if (said.size === 0) {
+      const isClosed = direction === 'ingress' && world.get('Subnet', subnet ?? '')?.spec.defaultIngress === 'Deny';
+      return isClosed ? { isAllowed: false, policies: [`Subnet ${subnet}`], byRule: false } : undefined;
+    }
     const allowing = [...said.keys()].filter((name) => said.get(name));
     const isAllowed = allowing.length > 0;
     return { isAllowed, policies: isAllowed ? allowing : [...said.keys()], byRule: isAllowed };

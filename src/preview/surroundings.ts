@@ -5,6 +5,7 @@ import { apiVersion, defaultName } from '../api/index.ts';
 import { anyNode, isSource, ownKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
 import { type Role, roleHas, roleIn } from '../model/role.ts';
+import { assumedServices, usualServices } from './assumed-services.ts';
 
 /** Of what the controller creates once. It is older than all that is applied now, so it wins conflicts, and kubectl wrote none of its fields. */
 const initial = { name: defaultName, creationTimestamp: '1970-01-01T00:00:00Z', managedFields: [] };
@@ -20,12 +21,19 @@ export function roleAmong(objects: readonly ManifestObject[]): Role | undefined 
 }
 
 /**
- * The objects of files that stand for a cluster, with its default network: few people keep in files what the controller creates.
+ * The objects of files that stand for a cluster, with its default network and its own Services: few people keep these in files.
  * @param later manifests that will be applied. Where the files don't tell the ranges of the default Subnet, these may.
  */
 export function asCluster(
   present: readonly ManifestObject[],
   later: readonly ManifestObject[] = [],
+): readonly ManifestObject[] {
+  return [...assumedServices([...present, ...later]), ...withDefaultNetwork(present, later)];
+}
+
+function withDefaultNetwork(
+  present: readonly ManifestObject[],
+  later: readonly ManifestObject[],
 ): readonly ManifestObject[] {
   const find = (objects: readonly ManifestObject[], kind: string) =>
     objects.find((each) => ownKind(each) === kind && each.metadata.name === defaultName);
@@ -65,9 +73,5 @@ export function surroundings(present: readonly ManifestObject[], assumedRole?: R
   ];
 }
 
-/** The objects that a cluster has, but that cannot be added to manifests because only the cluster knows their addresses. */
-export const unknownSurroundings: ReadonlySet<string> = new Set([
-  'Subnet/default',
-  'Service/kube-system/kube-dns',
-  'Service/default/kubernetes',
-]);
+/** The objects that a cluster has, although manifests lack them. Only the cluster knows their addresses. */
+export const unknownSurroundings: ReadonlySet<string> = new Set(['Subnet/default', ...usualServices]);

@@ -14,6 +14,7 @@ import { UsageError } from '../errors.ts';
 import { doing, progress } from '../report.ts';
 import { type Deployed, readDeployed } from './deployed-inputs.ts';
 import { type Input, manifestsBelow, programsBelow, rootsIn, sourcesOf } from './folders.ts';
+import { withoutForeignFiles } from './foreign-files.ts';
 import { InputReader, type NamedManifest } from './inputs.ts';
 import { isComponent, isFolder, kustomizationIn } from './kustomize.ts';
 import { hasVariable } from './variables.ts';
@@ -39,9 +40,10 @@ export async function readManifests(
   const failures = [...results.values()].filter((result) => result instanceof Error);
   const messages = [...new Set(failures.map(({ message }) => message))];
   if (failures.length > 0 && failures.length === results.size) throw new UsageError(messages.join('\n'));
-  const manifests = [...results].map(([{ path, variables }, result]) =>
+  const all = [...results].map(([{ path, variables }, result]) =>
     result instanceof Error ? unbuilt(path) : withoutUnresolved(result, variables?.unread ?? [], stops),
   );
+  const manifests = withoutForeignFiles(all, paths, folders);
   refuseAlternatives(manifests);
   for (const message of messages) progress('error', message);
   const ignored = new Set(deployed.deliveries.flatMap((delivery) => delivery.ignored));

@@ -50,13 +50,15 @@ export interface PlanInput {
 export interface Target extends ApplyFlags {
   readonly api: Api | undefined;
   readonly namespace: string;
+  /** The manifests of the previous deployment, if the plan prunes. */
+  readonly earlier?: readonly ManifestObject[];
 }
 
 /** @throws UsageError for a manifest that kubectl could not apply */
 export async function planInput(
   manifests: readonly ManifestFile[],
   objects: () => Promise<readonly ManifestObject[]>,
-  { api, namespace, delete: remove }: Target,
+  { api, namespace, delete: remove, earlier = [] }: Target,
 ): Promise<PlanInput> {
   // kubectl delete reads only kinds and names.
   const findings = findingsIn(manifests).filter(
@@ -68,7 +70,9 @@ export async function planInput(
   if (all.length === 0) throw new UsageError('the files have no object to apply');
   const wanted = all.filter(knownKind);
   const known = await objects();
-  const present = api ? await withStored(api, known, wanted) : asCluster(known, wanted);
+  const present = api
+    ? await withStored(api, known, [...wanted, ...earlier.filter(knownKind)])
+    : asCluster(known, wanted);
   // A manifest may have only a part of an object that exists.
   const ids = new Set(present.filter(knownKind).map((object) => idOf(placed(object))));
   refuse(errors.filter(({ about }) => !about || !ids.has(idOf(placed(about, namespace)))));

@@ -2,9 +2,10 @@
 
 import { type FlowChanges, flowChanges, flowChangeText } from '../../../src/flows/traffic/flow-changes.ts';
 import { coverageText, gapsOf } from '../../../src/flows/traffic/observation.ts';
-import { placed } from '../../../src/manifests/complete.ts';
+import { nameOf, placed } from '../../../src/manifests/complete.ts';
 import type { ManifestFile, ManifestObject } from '../../../src/manifests/documents.ts';
 import type { FlowFilter } from '../../../src/model/flows/flow.ts';
+import { dropped } from '../../../src/preview/plan/comparison.ts';
 import {
   compare,
   type ObjectChange,
@@ -14,13 +15,14 @@ import {
   type RowChange,
   sectionsOf,
 } from '../../../src/preview/plan/plan.ts';
+import { some } from '../../../src/preview/words.ts';
 import { Api } from '../cluster/api.ts';
 import { type ClusterFlags, connectionOf, NoKubeconfig, namespaceOf } from '../cluster/kubeconfig.ts';
 import { readableObjects, tell } from '../cluster/readable-objects.ts';
 import { UsageError } from '../errors.ts';
 import { doing, type Format, marked, progress, result } from '../report.ts';
 import { type ObservationFlags, readFlows, watchFor } from '../traffic/observe.ts';
-import { readManifests, tellAssumed, tellUnbuilt } from './manifest-files.ts';
+import { objectsIn, readManifests, tellAssumed, tellUnbuilt } from './manifest-files.ts';
 import { type ApplyFlags, mannerOf, planInput, readAsCluster } from './plan-input.ts';
 
 /** Flags of the command. */
@@ -28,6 +30,8 @@ export interface PlanFlags extends ApplyFlags, ObservationFlags {
   readonly output: Format;
   /** A folder or file that stands for the cluster. */
   readonly against?: readonly string[];
+  /** The manifests of the previous deployment; `true` for those of `against`. */
+  readonly prune?: readonly string[] | true;
   /** Show it in the browser instead. */
   readonly page?: boolean;
 }
@@ -40,9 +44,14 @@ export async function planFiles(
 ): Promise<number> {
   if (paths.includes('-') && flags.flows?.includes('-'))
     throw new UsageError('standard input can have the manifests or the flows, not both: name a file for one');
+  if (flags.prune === true && !flags.against)
+    throw new UsageError(
+      '--prune needs the manifests that were deployed before: write --prune OLD, or add --against OLD',
+    );
   const manifests = await readManifests(paths);
   let observation = flags.flows && (await readFlows(flags.flows));
   const { watch } = flags;
+  const earlierFiles = Array.isArray(flags.prune) ? await readManifests(flags.prune) : [];
   const api = flags.against
     ? undefined
     : watch === undefined
@@ -50,9 +59,14 @@ export async function planFiles(
       : new Api(await connectionOf(flags));
   const namespace = api ? namespaceOf(flags) : (flags.namespace ?? 'default');
   if (flags.namespace === undefined) tellAssumed(manifests, namespace);
-  const objects = () =>
-    api ? objectsFor(api, manifests, namespace) : readAsCluster(flags.against ?? [], flags.namespace);
-  const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace })
+  const earlier = objectsIn(earlierFiles, namespace);
+  let given: readonly ManifestObject[] = [];
+  const objects = async () => {
+    if (api) return objectsFor(api, manifests, namespace);
+    given = await readAsCluster(flags.against ?? [], flags.namespace);
+    return given;
+  };
+  const { present, wanted, warnings } = await planInput(manifests, objects, { ...flags, api, namespace, earlier })
     .then(async (input) => {
       // After the manifests were checked, so that nobody waits for a mistake.
       if (api && watch !== undefined) observation = await watchFor(api, filterFor(input.wanted), watch, signal);
@@ -60,13 +74,26 @@ export async function planFiles(
     })
     .finally(() => api?.close());
   const tick = () => doing('planning');
-  const comparison = compare(present, wanted, flags.delete === true, { ...mannerOf(flags), tick });
+  const previous = flags.prune === true ? given : earlier;
+  const comparison = compare(present, wanted, flags.delete === true, { ...mannerOf(flags), tick, previous });
   const planned = planOf(comparison, tick);
   const flows = observation && flowChanges(comparison.before, comparison.after, observation, tick);
-  for (const warning of [...warnings, ...(planned.notes ?? [])]) progress('warning', warning);
+  for (const warning of [
+    ...warnings,
+    ...(flags.prune || flags.delete ? [] : unpruned(given, wanted)),
+    ...(planned.notes ?? []),
+  ])
+    progress('warning', warning);
   result(flags.output, flows ? { ...planned, flows } : planned, text(planned, flows));
-  if (tellUnbuilt(manifests)) return 1;
+  if (tellUnbuilt([...manifests, ...earlierFiles])) return 1;
   return planned.objects.length + planned.rows.length === 0 ? 0 : 2;
+}
+
+/** A warning if the manifests look like a new version of the files of `--against`, and lack some of their objects. */
+function unpruned(given: readonly ManifestObject[], wanted: readonly ManifestObject[]): readonly string[] {
+  const left = dropped(given, wanted).map(nameOf);
+  if (left.length === 0 || left.length > given.length / 2) return [];
+  return [`only the files of --against have ${some(left)}. The plan keeps such objects: add --prune to delete them`];
 }
 
 /** The cluster's objects. A tenant gets those of the manifests' namespace. */

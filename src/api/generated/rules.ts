@@ -595,6 +595,11 @@ const tree63: RuleTree = {
         'an External Subnet without vpc has no pods: add vpc, or remove default, namespaceSelector, mtu, qos and dhcp',
     },
     {
+      rule: "!has(self.defaultIngress) || self.defaultIngress == 'Allow' || has(self.vpc)",
+      fieldPath: '.defaultIngress',
+      message: "can't be Deny in a Subnet that is in no Vpc, because no policy applies there: remove it",
+    },
+    {
       rule: "self.type != 'External' || (self.isolation.mode == 'Open' && self.routerAdvertisements.mode == 'Disabled' && self.egress.mode == 'Auto')",
       message:
         'isolation, egress and routerAdvertisements are not possible with type: External, because the physical router decides: remove them, and restrict pods with NetworkPolicies',

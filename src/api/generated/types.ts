@@ -770,6 +770,10 @@ export interface SubnetSpec {
    */
   readonly egress: SubnetEgress;
   /**
+   * What an interface in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none, as if an empty policy selected it. The default is Allow.
+   */
+  readonly defaultIngress?: 'Allow' | 'Deny';
+  /**
    * Which sources may open connections into this Subnet. The Subnet's own pods and the kubelet's probes are exempt from this restriction. If the Vpc is connected to the nodes (nodeAttachment), all nodes are exempt too. Default: {"mode":"Open"}.
    */
   readonly isolation: SubnetIsolation;
@@ -1483,6 +1487,10 @@ export interface VpcClaimSubnet {
    * How the Subnet's pods reach the outside. With Gateway, they use the VpcClaim's NAT gateway. With Nodes, they use their own node's address, which the VpcClass must permit in grants.nodeEgress. With None, they can't reach the outside and can't have external addresses of their own (floating IPs). If you omit the field and the VpcClaim has its own Vpc, a pod reaches the outside only through a floating IP or an administrator's Egress object. If you omit the field and all teams share one Vpc (sharedVpc in the VpcClass), each pod reaches the outside through its node, provided that this Vpc is connected to the nodes (nodeAttachment).
    */
   readonly egress?: 'Gateway' | 'Nodes' | 'None';
+  /**
+   * What a pod in this Subnet accepts while no NetworkPolicy or SecurityGroup limits its incoming connections. With Allow, it accepts every connection. With Deny, it accepts none. The default is Allow.
+   */
+  readonly defaultIngress?: 'Allow' | 'Deny';
   /**
    * Other Subnets of the same VpcClaim whose pods may open connections into this Subnet. By default, this Subnet accepts connections from all Subnets of the VpcClaim.
    */

@@ -4843,6 +4843,7 @@ const schema14 = {
           required: ['mode', 'snat'],
           additionalProperties: false,
         },
+        defaultIngress: { type: 'string', enum: ['Allow', 'Deny'] },
         isolation: {
           type: 'object',
           properties: {
@@ -9480,11 +9481,44 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
+        if (data3.defaultIngress !== undefined) {
+          const data102 = data3.defaultIngress;
+          if (typeof data102 !== 'string') {
+            const err246 = {
+              instancePath: instancePath + '/spec/defaultIngress',
+              schemaPath: '#/properties/spec/properties/defaultIngress/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err246];
+            } else {
+              vErrors.push(err246);
+            }
+            errors++;
+          }
+          if (!(data102 === 'Allow' || data102 === 'Deny')) {
+            const err247 = {
+              instancePath: instancePath + '/spec/defaultIngress',
+              schemaPath: '#/properties/spec/properties/defaultIngress/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema14.properties.spec.properties.defaultIngress.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err247];
+            } else {
+              vErrors.push(err247);
+            }
+            errors++;
+          }
+        }
         if (data3.isolation !== undefined) {
-          const data102 = data3.isolation;
-          if (data102 && typeof data102 == 'object' && !Array.isArray(data102)) {
-            if (data102.mode === undefined) {
-              const err246 = {
+          const data103 = data3.isolation;
+          if (data103 && typeof data103 == 'object' && !Array.isArray(data103)) {
+            if (data103.mode === undefined) {
+              const err248 = {
                 instancePath: instancePath + '/spec/isolation',
                 schemaPath: '#/properties/spec/properties/isolation/required',
                 keyword: 'required',
@@ -9492,53 +9526,20 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err246];
+                vErrors = [err248];
               } else {
-                vErrors.push(err246);
+                vErrors.push(err248);
               }
               errors++;
             }
-            for (const key29 in data102) {
+            for (const key29 in data103) {
               if (!(key29 === 'mode' || key29 === 'allowFrom')) {
-                const err247 = {
+                const err249 = {
                   instancePath: instancePath + '/spec/isolation',
                   schemaPath: '#/properties/spec/properties/isolation/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key29 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err247];
-                } else {
-                  vErrors.push(err247);
-                }
-                errors++;
-              }
-            }
-            if (data102.mode !== undefined) {
-              const data103 = data102.mode;
-              if (typeof data103 !== 'string') {
-                const err248 = {
-                  instancePath: instancePath + '/spec/isolation/mode',
-                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err248];
-                } else {
-                  vErrors.push(err248);
-                }
-                errors++;
-              }
-              if (!(data103 === 'Open' || data103 === 'Private')) {
-                const err249 = {
-                  instancePath: instancePath + '/spec/isolation/mode',
-                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.isolation.properties.mode.enum },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err249];
@@ -9548,11 +9549,44 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data102.allowFrom !== undefined) {
-              const data104 = data102.allowFrom;
-              if (Array.isArray(data104)) {
-                if (data104.length > 64) {
-                  const err250 = {
+            if (data103.mode !== undefined) {
+              const data104 = data103.mode;
+              if (typeof data104 !== 'string') {
+                const err250 = {
+                  instancePath: instancePath + '/spec/isolation/mode',
+                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err250];
+                } else {
+                  vErrors.push(err250);
+                }
+                errors++;
+              }
+              if (!(data104 === 'Open' || data104 === 'Private')) {
+                const err251 = {
+                  instancePath: instancePath + '/spec/isolation/mode',
+                  schemaPath: '#/properties/spec/properties/isolation/properties/mode/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.isolation.properties.mode.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err251];
+                } else {
+                  vErrors.push(err251);
+                }
+                errors++;
+              }
+            }
+            if (data103.allowFrom !== undefined) {
+              const data105 = data103.allowFrom;
+              if (Array.isArray(data105)) {
+                if (data105.length > 64) {
+                  const err252 = {
                     instancePath: instancePath + '/spec/isolation/allowFrom',
                     schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/maxItems',
                     keyword: 'maxItems',
@@ -9560,61 +9594,25 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err250];
+                    vErrors = [err252];
                   } else {
-                    vErrors.push(err250);
+                    vErrors.push(err252);
                   }
                   errors++;
                 }
-                const len21 = data104.length;
+                const len21 = data105.length;
                 for (let i24 = 0; i24 < len21; i24++) {
-                  const data105 = data104[i24];
-                  if (data105 && typeof data105 == 'object' && !Array.isArray(data105)) {
-                    for (const key30 in data105) {
+                  const data106 = data105[i24];
+                  if (data106 && typeof data106 == 'object' && !Array.isArray(data106)) {
+                    for (const key30 in data106) {
                       if (!(key30 === 'subnet' || key30 === 'cidr' || key30 === 'ports')) {
-                        const err251 = {
+                        const err253 = {
                           instancePath: instancePath + '/spec/isolation/allowFrom/' + i24,
                           schemaPath:
                             '#/properties/spec/properties/isolation/properties/allowFrom/items/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key30 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err251];
-                        } else {
-                          vErrors.push(err251);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data105.subnet !== undefined) {
-                      const data106 = data105.subnet;
-                      if (typeof data106 === 'string') {
-                        if (data106.length > 63) {
-                          const err252 = {
-                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/subnet',
-                            schemaPath:
-                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/subnet/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err252];
-                          } else {
-                            vErrors.push(err252);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err253 = {
-                          instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/subnet',
-                          schemaPath:
-                            '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/subnet/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err253];
@@ -9624,17 +9622,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data105.cidr !== undefined) {
-                      const data107 = data105.cidr;
+                    if (data106.subnet !== undefined) {
+                      const data107 = data106.subnet;
                       if (typeof data107 === 'string') {
-                        if (data107.length > 64) {
+                        if (data107.length > 63) {
                           const err254 = {
-                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/cidr',
+                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/subnet',
                             schemaPath:
-                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/cidr/maxLength',
+                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/subnet/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err254];
@@ -9645,9 +9643,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err255 = {
-                          instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/cidr',
+                          instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/subnet',
                           schemaPath:
-                            '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/cidr/type',
+                            '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/subnet/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -9660,17 +9658,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data105.ports !== undefined) {
-                      const data108 = data105.ports;
-                      if (Array.isArray(data108)) {
-                        if (data108.length > 16) {
+                    if (data106.cidr !== undefined) {
+                      const data108 = data106.cidr;
+                      if (typeof data108 === 'string') {
+                        if (data108.length > 64) {
                           const err256 = {
-                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
+                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/cidr',
                             schemaPath:
-                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
+                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/cidr/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err256];
@@ -9679,8 +9677,44 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        if (data108.length < 1) {
-                          const err257 = {
+                      } else {
+                        const err257 = {
+                          instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/cidr',
+                          schemaPath:
+                            '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/cidr/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err257];
+                        } else {
+                          vErrors.push(err257);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data106.ports !== undefined) {
+                      const data109 = data106.ports;
+                      if (Array.isArray(data109)) {
+                        if (data109.length > 16) {
+                          const err258 = {
+                            instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
+                            schemaPath:
+                              '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err258];
+                          } else {
+                            vErrors.push(err258);
+                          }
+                          errors++;
+                        }
+                        if (data109.length < 1) {
+                          const err259 = {
                             instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
                             schemaPath:
                               '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/minItems',
@@ -9689,18 +9723,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have fewer than 1 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err257];
+                            vErrors = [err259];
                           } else {
-                            vErrors.push(err257);
+                            vErrors.push(err259);
                           }
                           errors++;
                         }
-                        const len22 = data108.length;
+                        const len22 = data109.length;
                         for (let i25 = 0; i25 < len22; i25++) {
-                          const data109 = data108[i25];
-                          if (data109 && typeof data109 == 'object' && !Array.isArray(data109)) {
-                            if (data109.protocol === undefined) {
-                              const err258 = {
+                          const data110 = data109[i25];
+                          if (data110 && typeof data110 == 'object' && !Array.isArray(data110)) {
+                            if (data110.protocol === undefined) {
+                              const err260 = {
                                 instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25,
                                 schemaPath:
                                   '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/required',
@@ -9709,15 +9743,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'protocol' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err258];
+                                vErrors = [err260];
                               } else {
-                                vErrors.push(err258);
+                                vErrors.push(err260);
                               }
                               errors++;
                             }
-                            for (const key31 in data109) {
+                            for (const key31 in data110) {
                               if (!(key31 === 'protocol' || key31 === 'port' || key31 === 'endPort')) {
-                                const err259 = {
+                                const err261 = {
                                   instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25,
                                   schemaPath:
                                     '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/additionalProperties',
@@ -9726,17 +9760,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err259];
+                                  vErrors = [err261];
                                 } else {
-                                  vErrors.push(err259);
+                                  vErrors.push(err261);
                                 }
                                 errors++;
                               }
                             }
-                            if (data109.protocol !== undefined) {
-                              const data110 = data109.protocol;
-                              if (typeof data110 !== 'string') {
-                                const err260 = {
+                            if (data110.protocol !== undefined) {
+                              const data111 = data110.protocol;
+                              if (typeof data111 !== 'string') {
+                                const err262 = {
                                   instancePath:
                                     instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/protocol',
                                   schemaPath:
@@ -9746,14 +9780,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err260];
+                                  vErrors = [err262];
                                 } else {
-                                  vErrors.push(err260);
+                                  vErrors.push(err262);
                                 }
                                 errors++;
                               }
-                              if (!(data110 === 'TCP' || data110 === 'UDP' || data110 === 'SCTP')) {
-                                const err261 = {
+                              if (!(data111 === 'TCP' || data111 === 'UDP' || data111 === 'SCTP')) {
+                                const err263 = {
                                   instancePath:
                                     instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/protocol',
                                   schemaPath:
@@ -9767,19 +9801,19 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err261];
+                                  vErrors = [err263];
                                 } else {
-                                  vErrors.push(err261);
+                                  vErrors.push(err263);
                                 }
                                 errors++;
                               }
                             }
-                            if (data109.port !== undefined) {
-                              const data111 = data109.port;
+                            if (data110.port !== undefined) {
+                              const data112 = data110.port;
                               if (
-                                !(typeof data111 == 'number' && !(data111 % 1) && !isNaN(data111) && isFinite(data111))
+                                !(typeof data112 == 'number' && !(data112 % 1) && !isNaN(data112) && isFinite(data112))
                               ) {
-                                const err262 = {
+                                const err264 = {
                                   instancePath:
                                     instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/port',
                                   schemaPath:
@@ -9789,15 +9823,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be integer',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err262];
+                                  vErrors = [err264];
                                 } else {
-                                  vErrors.push(err262);
+                                  vErrors.push(err264);
                                 }
                                 errors++;
                               }
-                              if (typeof data111 == 'number' && isFinite(data111)) {
-                                if (data111 > 65535 || isNaN(data111)) {
-                                  const err263 = {
+                              if (typeof data112 == 'number' && isFinite(data112)) {
+                                if (data112 > 65535 || isNaN(data112)) {
+                                  const err265 = {
                                     instancePath:
                                       instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/port',
                                     schemaPath:
@@ -9807,14 +9841,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must be <= 65535',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err263];
+                                    vErrors = [err265];
                                   } else {
-                                    vErrors.push(err263);
+                                    vErrors.push(err265);
                                   }
                                   errors++;
                                 }
-                                if (data111 < 1 || isNaN(data111)) {
-                                  const err264 = {
+                                if (data112 < 1 || isNaN(data112)) {
+                                  const err266 = {
                                     instancePath:
                                       instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/port',
                                     schemaPath:
@@ -9824,20 +9858,20 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must be >= 1',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err264];
+                                    vErrors = [err266];
                                   } else {
-                                    vErrors.push(err264);
+                                    vErrors.push(err266);
                                   }
                                   errors++;
                                 }
                               }
                             }
-                            if (data109.endPort !== undefined) {
-                              const data112 = data109.endPort;
+                            if (data110.endPort !== undefined) {
+                              const data113 = data110.endPort;
                               if (
-                                !(typeof data112 == 'number' && !(data112 % 1) && !isNaN(data112) && isFinite(data112))
+                                !(typeof data113 == 'number' && !(data113 % 1) && !isNaN(data113) && isFinite(data113))
                               ) {
-                                const err265 = {
+                                const err267 = {
                                   instancePath:
                                     instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/endPort',
                                   schemaPath:
@@ -9847,15 +9881,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be integer',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err265];
+                                  vErrors = [err267];
                                 } else {
-                                  vErrors.push(err265);
+                                  vErrors.push(err267);
                                 }
                                 errors++;
                               }
-                              if (typeof data112 == 'number' && isFinite(data112)) {
-                                if (data112 > 65535 || isNaN(data112)) {
-                                  const err266 = {
+                              if (typeof data113 == 'number' && isFinite(data113)) {
+                                if (data113 > 65535 || isNaN(data113)) {
+                                  const err268 = {
                                     instancePath:
                                       instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/endPort',
                                     schemaPath:
@@ -9865,14 +9899,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must be <= 65535',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err266];
+                                    vErrors = [err268];
                                   } else {
-                                    vErrors.push(err266);
+                                    vErrors.push(err268);
                                   }
                                   errors++;
                                 }
-                                if (data112 < 1 || isNaN(data112)) {
-                                  const err267 = {
+                                if (data113 < 1 || isNaN(data113)) {
+                                  const err269 = {
                                     instancePath:
                                       instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25 + '/endPort',
                                     schemaPath:
@@ -9882,16 +9916,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must be >= 1',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err267];
+                                    vErrors = [err269];
                                   } else {
-                                    vErrors.push(err267);
+                                    vErrors.push(err269);
                                   }
                                   errors++;
                                 }
                               }
                             }
                           } else {
-                            const err268 = {
+                            const err270 = {
                               instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports/' + i25,
                               schemaPath:
                                 '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/items/type',
@@ -9900,15 +9934,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err268];
+                              vErrors = [err270];
                             } else {
-                              vErrors.push(err268);
+                              vErrors.push(err270);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err269 = {
+                        const err271 = {
                           instancePath: instancePath + '/spec/isolation/allowFrom/' + i24 + '/ports',
                           schemaPath:
                             '#/properties/spec/properties/isolation/properties/allowFrom/items/properties/ports/type',
@@ -9917,15 +9951,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err269];
+                          vErrors = [err271];
                         } else {
-                          vErrors.push(err269);
+                          vErrors.push(err271);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err270 = {
+                    const err272 = {
                       instancePath: instancePath + '/spec/isolation/allowFrom/' + i24,
                       schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/items/type',
                       keyword: 'type',
@@ -9933,15 +9967,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err270];
+                      vErrors = [err272];
                     } else {
-                      vErrors.push(err270);
+                      vErrors.push(err272);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err271 = {
+                const err273 = {
                   instancePath: instancePath + '/spec/isolation/allowFrom',
                   schemaPath: '#/properties/spec/properties/isolation/properties/allowFrom/type',
                   keyword: 'type',
@@ -9949,15 +9983,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err271];
+                  vErrors = [err273];
                 } else {
-                  vErrors.push(err271);
+                  vErrors.push(err273);
                 }
                 errors++;
               }
             }
           } else {
-            const err272 = {
+            const err274 = {
               instancePath: instancePath + '/spec/isolation',
               schemaPath: '#/properties/spec/properties/isolation/type',
               keyword: 'type',
@@ -9965,18 +9999,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err272];
+              vErrors = [err274];
             } else {
-              vErrors.push(err272);
+              vErrors.push(err274);
             }
             errors++;
           }
         }
         if (data3.dhcp !== undefined) {
-          const data113 = data3.dhcp;
-          if (data113 && typeof data113 == 'object' && !Array.isArray(data113)) {
-            if (data113.mode === undefined) {
-              const err273 = {
+          const data114 = data3.dhcp;
+          if (data114 && typeof data114 == 'object' && !Array.isArray(data114)) {
+            if (data114.mode === undefined) {
+              const err275 = {
                 instancePath: instancePath + '/spec/dhcp',
                 schemaPath: '#/properties/spec/properties/dhcp/required',
                 keyword: 'required',
@@ -9984,14 +10018,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err273];
+                vErrors = [err275];
               } else {
-                vErrors.push(err273);
+                vErrors.push(err275);
               }
               errors++;
             }
-            if (data113.leaseSeconds === undefined) {
-              const err274 = {
+            if (data114.leaseSeconds === undefined) {
+              const err276 = {
                 instancePath: instancePath + '/spec/dhcp',
                 schemaPath: '#/properties/spec/properties/dhcp/required',
                 keyword: 'required',
@@ -9999,13 +10033,13 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'leaseSeconds' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err274];
+                vErrors = [err276];
               } else {
-                vErrors.push(err274);
+                vErrors.push(err276);
               }
               errors++;
             }
-            for (const key32 in data113) {
+            for (const key32 in data114) {
               if (
                 !(
                   key32 === 'mode' ||
@@ -10015,45 +10049,12 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   key32 === 'ntpServers'
                 )
               ) {
-                const err275 = {
+                const err277 = {
                   instancePath: instancePath + '/spec/dhcp',
                   schemaPath: '#/properties/spec/properties/dhcp/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key32 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err275];
-                } else {
-                  vErrors.push(err275);
-                }
-                errors++;
-              }
-            }
-            if (data113.mode !== undefined) {
-              const data114 = data113.mode;
-              if (typeof data114 !== 'string') {
-                const err276 = {
-                  instancePath: instancePath + '/spec/dhcp/mode',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err276];
-                } else {
-                  vErrors.push(err276);
-                }
-                errors++;
-              }
-              if (!(data114 === 'Enabled' || data114 === 'Disabled')) {
-                const err277 = {
-                  instancePath: instancePath + '/spec/dhcp/mode',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema14.properties.spec.properties.dhcp.properties.mode.enum },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err277];
@@ -10063,15 +10064,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data113.leaseSeconds !== undefined) {
-              const data115 = data113.leaseSeconds;
-              if (!(typeof data115 == 'number' && !(data115 % 1) && !isNaN(data115) && isFinite(data115))) {
+            if (data114.mode !== undefined) {
+              const data115 = data114.mode;
+              if (typeof data115 !== 'string') {
                 const err278 = {
-                  instancePath: instancePath + '/spec/dhcp/leaseSeconds',
-                  schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/type',
+                  instancePath: instancePath + '/spec/dhcp/mode',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/type',
                   keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err278];
@@ -10080,49 +10081,47 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (typeof data115 == 'number' && isFinite(data115)) {
-                if (data115 > 31536000 || isNaN(data115)) {
-                  const err279 = {
+              if (!(data115 === 'Enabled' || data115 === 'Disabled')) {
+                const err279 = {
+                  instancePath: instancePath + '/spec/dhcp/mode',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/mode/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema14.properties.spec.properties.dhcp.properties.mode.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err279];
+                } else {
+                  vErrors.push(err279);
+                }
+                errors++;
+              }
+            }
+            if (data114.leaseSeconds !== undefined) {
+              const data116 = data114.leaseSeconds;
+              if (!(typeof data116 == 'number' && !(data116 % 1) && !isNaN(data116) && isFinite(data116))) {
+                const err280 = {
+                  instancePath: instancePath + '/spec/dhcp/leaseSeconds',
+                  schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err280];
+                } else {
+                  vErrors.push(err280);
+                }
+                errors++;
+              }
+              if (typeof data116 == 'number' && isFinite(data116)) {
+                if (data116 > 31536000 || isNaN(data116)) {
+                  const err281 = {
                     instancePath: instancePath + '/spec/dhcp/leaseSeconds',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/maximum',
                     keyword: 'maximum',
                     params: { comparison: '<=', limit: 31536000 },
                     message: 'must be <= 31536000',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err279];
-                  } else {
-                    vErrors.push(err279);
-                  }
-                  errors++;
-                }
-                if (data115 < 60 || isNaN(data115)) {
-                  const err280 = {
-                    instancePath: instancePath + '/spec/dhcp/leaseSeconds',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 60 },
-                    message: 'must be >= 60',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err280];
-                  } else {
-                    vErrors.push(err280);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data113.dnsServers !== undefined) {
-              const data116 = data113.dnsServers;
-              if (Array.isArray(data116)) {
-                if (data116.length > 4) {
-                  const err281 = {
-                    instancePath: instancePath + '/spec/dhcp/dnsServers',
-                    schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 4 },
-                    message: 'must NOT have more than 4 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err281];
@@ -10131,12 +10130,47 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                const len23 = data116.length;
+                if (data116 < 60 || isNaN(data116)) {
+                  const err282 = {
+                    instancePath: instancePath + '/spec/dhcp/leaseSeconds',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/leaseSeconds/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 60 },
+                    message: 'must be >= 60',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err282];
+                  } else {
+                    vErrors.push(err282);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data114.dnsServers !== undefined) {
+              const data117 = data114.dnsServers;
+              if (Array.isArray(data117)) {
+                if (data117.length > 4) {
+                  const err283 = {
+                    instancePath: instancePath + '/spec/dhcp/dnsServers',
+                    schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 4 },
+                    message: 'must NOT have more than 4 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err283];
+                  } else {
+                    vErrors.push(err283);
+                  }
+                  errors++;
+                }
+                const len23 = data117.length;
                 for (let i26 = 0; i26 < len23; i26++) {
-                  const data117 = data116[i26];
-                  if (typeof data117 === 'string') {
-                    if (data117.length > 64) {
-                      const err282 = {
+                  const data118 = data117[i26];
+                  if (typeof data118 === 'string') {
+                    if (data118.length > 64) {
+                      const err284 = {
                         instancePath: instancePath + '/spec/dhcp/dnsServers/' + i26,
                         schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/maxLength',
                         keyword: 'maxLength',
@@ -10144,14 +10178,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err282];
+                        vErrors = [err284];
                       } else {
-                        vErrors.push(err282);
+                        vErrors.push(err284);
                       }
                       errors++;
                     }
                   } else {
-                    const err283 = {
+                    const err285 = {
                       instancePath: instancePath + '/spec/dhcp/dnsServers/' + i26,
                       schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/items/type',
                       keyword: 'type',
@@ -10159,15 +10193,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err283];
+                      vErrors = [err285];
                     } else {
-                      vErrors.push(err283);
+                      vErrors.push(err285);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err284 = {
+                const err286 = {
                   instancePath: instancePath + '/spec/dhcp/dnsServers',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/dnsServers/type',
                   keyword: 'type',
@@ -10175,18 +10209,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err284];
+                  vErrors = [err286];
                 } else {
-                  vErrors.push(err284);
+                  vErrors.push(err286);
                 }
                 errors++;
               }
             }
-            if (data113.searchDomains !== undefined) {
-              const data118 = data113.searchDomains;
-              if (Array.isArray(data118)) {
-                if (data118.length > 8) {
-                  const err285 = {
+            if (data114.searchDomains !== undefined) {
+              const data119 = data114.searchDomains;
+              if (Array.isArray(data119)) {
+                if (data119.length > 8) {
+                  const err287 = {
                     instancePath: instancePath + '/spec/dhcp/searchDomains',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/maxItems',
                     keyword: 'maxItems',
@@ -10194,18 +10228,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 8 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err285];
+                    vErrors = [err287];
                   } else {
-                    vErrors.push(err285);
+                    vErrors.push(err287);
                   }
                   errors++;
                 }
-                const len24 = data118.length;
+                const len24 = data119.length;
                 for (let i27 = 0; i27 < len24; i27++) {
-                  const data119 = data118[i27];
-                  if (typeof data119 === 'string') {
-                    if (data119.length > 253) {
-                      const err286 = {
+                  const data120 = data119[i27];
+                  if (typeof data120 === 'string') {
+                    if (data120.length > 253) {
+                      const err288 = {
                         instancePath: instancePath + '/spec/dhcp/searchDomains/' + i27,
                         schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/maxLength',
                         keyword: 'maxLength',
@@ -10213,14 +10247,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 253 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err286];
+                        vErrors = [err288];
                       } else {
-                        vErrors.push(err286);
+                        vErrors.push(err288);
                       }
                       errors++;
                     }
                   } else {
-                    const err287 = {
+                    const err289 = {
                       instancePath: instancePath + '/spec/dhcp/searchDomains/' + i27,
                       schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/items/type',
                       keyword: 'type',
@@ -10228,15 +10262,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err287];
+                      vErrors = [err289];
                     } else {
-                      vErrors.push(err287);
+                      vErrors.push(err289);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err288 = {
+                const err290 = {
                   instancePath: instancePath + '/spec/dhcp/searchDomains',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/searchDomains/type',
                   keyword: 'type',
@@ -10244,18 +10278,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err288];
+                  vErrors = [err290];
                 } else {
-                  vErrors.push(err288);
+                  vErrors.push(err290);
                 }
                 errors++;
               }
             }
-            if (data113.ntpServers !== undefined) {
-              const data120 = data113.ntpServers;
-              if (Array.isArray(data120)) {
-                if (data120.length > 4) {
-                  const err289 = {
+            if (data114.ntpServers !== undefined) {
+              const data121 = data114.ntpServers;
+              if (Array.isArray(data121)) {
+                if (data121.length > 4) {
+                  const err291 = {
                     instancePath: instancePath + '/spec/dhcp/ntpServers',
                     schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/maxItems',
                     keyword: 'maxItems',
@@ -10263,18 +10297,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 4 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err289];
+                    vErrors = [err291];
                   } else {
-                    vErrors.push(err289);
+                    vErrors.push(err291);
                   }
                   errors++;
                 }
-                const len25 = data120.length;
+                const len25 = data121.length;
                 for (let i28 = 0; i28 < len25; i28++) {
-                  const data121 = data120[i28];
-                  if (typeof data121 === 'string') {
-                    if (data121.length > 64) {
-                      const err290 = {
+                  const data122 = data121[i28];
+                  if (typeof data122 === 'string') {
+                    if (data122.length > 64) {
+                      const err292 = {
                         instancePath: instancePath + '/spec/dhcp/ntpServers/' + i28,
                         schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/maxLength',
                         keyword: 'maxLength',
@@ -10282,14 +10316,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err290];
+                        vErrors = [err292];
                       } else {
-                        vErrors.push(err290);
+                        vErrors.push(err292);
                       }
                       errors++;
                     }
                   } else {
-                    const err291 = {
+                    const err293 = {
                       instancePath: instancePath + '/spec/dhcp/ntpServers/' + i28,
                       schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/items/type',
                       keyword: 'type',
@@ -10297,15 +10331,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err291];
+                      vErrors = [err293];
                     } else {
-                      vErrors.push(err291);
+                      vErrors.push(err293);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err292 = {
+                const err294 = {
                   instancePath: instancePath + '/spec/dhcp/ntpServers',
                   schemaPath: '#/properties/spec/properties/dhcp/properties/ntpServers/type',
                   keyword: 'type',
@@ -10313,15 +10347,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err292];
+                  vErrors = [err294];
                 } else {
-                  vErrors.push(err292);
+                  vErrors.push(err294);
                 }
                 errors++;
               }
             }
           } else {
-            const err293 = {
+            const err295 = {
               instancePath: instancePath + '/spec/dhcp',
               schemaPath: '#/properties/spec/properties/dhcp/type',
               keyword: 'type',
@@ -10329,18 +10363,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err293];
+              vErrors = [err295];
             } else {
-              vErrors.push(err293);
+              vErrors.push(err295);
             }
             errors++;
           }
         }
         if (data3.evpn !== undefined) {
-          const data122 = data3.evpn;
-          if (data122 && typeof data122 == 'object' && !Array.isArray(data122)) {
-            if (data122.vni === undefined) {
-              const err294 = {
+          const data123 = data3.evpn;
+          if (data123 && typeof data123 == 'object' && !Array.isArray(data123)) {
+            if (data123.vni === undefined) {
+              const err296 = {
                 instancePath: instancePath + '/spec/evpn',
                 schemaPath: '#/properties/spec/properties/evpn/required',
                 keyword: 'required',
@@ -10348,15 +10382,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'vni' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err294];
+                vErrors = [err296];
               } else {
-                vErrors.push(err294);
+                vErrors.push(err296);
               }
               errors++;
             }
-            for (const key33 in data122) {
+            for (const key33 in data123) {
               if (!(key33 === 'vni')) {
-                const err295 = {
+                const err297 = {
                   instancePath: instancePath + '/spec/evpn',
                   schemaPath: '#/properties/spec/properties/evpn/additionalProperties',
                   keyword: 'additionalProperties',
@@ -10364,17 +10398,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err295];
+                  vErrors = [err297];
                 } else {
-                  vErrors.push(err295);
+                  vErrors.push(err297);
                 }
                 errors++;
               }
             }
-            if (data122.vni !== undefined) {
-              const data123 = data122.vni;
-              if (!(typeof data123 == 'number' && !(data123 % 1) && !isNaN(data123) && isFinite(data123))) {
-                const err296 = {
+            if (data123.vni !== undefined) {
+              const data124 = data123.vni;
+              if (!(typeof data124 == 'number' && !(data124 % 1) && !isNaN(data124) && isFinite(data124))) {
+                const err298 = {
                   instancePath: instancePath + '/spec/evpn/vni',
                   schemaPath: '#/properties/spec/properties/evpn/properties/vni/type',
                   keyword: 'type',
@@ -10382,15 +10416,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err296];
+                  vErrors = [err298];
                 } else {
-                  vErrors.push(err296);
+                  vErrors.push(err298);
                 }
                 errors++;
               }
-              if (typeof data123 == 'number' && isFinite(data123)) {
-                if (data123 > 16777215 || isNaN(data123)) {
-                  const err297 = {
+              if (typeof data124 == 'number' && isFinite(data124)) {
+                if (data124 > 16777215 || isNaN(data124)) {
+                  const err299 = {
                     instancePath: instancePath + '/spec/evpn/vni',
                     schemaPath: '#/properties/spec/properties/evpn/properties/vni/maximum',
                     keyword: 'maximum',
@@ -10398,14 +10432,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 16777215',
                   };
                   if (vErrors === null) {
-                    vErrors = [err297];
+                    vErrors = [err299];
                   } else {
-                    vErrors.push(err297);
+                    vErrors.push(err299);
                   }
                   errors++;
                 }
-                if (data123 < 1 || isNaN(data123)) {
-                  const err298 = {
+                if (data124 < 1 || isNaN(data124)) {
+                  const err300 = {
                     instancePath: instancePath + '/spec/evpn/vni',
                     schemaPath: '#/properties/spec/properties/evpn/properties/vni/minimum',
                     keyword: 'minimum',
@@ -10413,16 +10447,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 1',
                   };
                   if (vErrors === null) {
-                    vErrors = [err298];
+                    vErrors = [err300];
                   } else {
-                    vErrors.push(err298);
+                    vErrors.push(err300);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err299 = {
+            const err301 = {
               instancePath: instancePath + '/spec/evpn',
               schemaPath: '#/properties/spec/properties/evpn/type',
               keyword: 'type',
@@ -10430,18 +10464,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err299];
+              vErrors = [err301];
             } else {
-              vErrors.push(err299);
+              vErrors.push(err301);
             }
             errors++;
           }
         }
         if (data3.routerAdvertisements !== undefined) {
-          const data124 = data3.routerAdvertisements;
-          if (data124 && typeof data124 == 'object' && !Array.isArray(data124)) {
-            if (data124.mode === undefined) {
-              const err300 = {
+          const data125 = data3.routerAdvertisements;
+          if (data125 && typeof data125 == 'object' && !Array.isArray(data125)) {
+            if (data125.mode === undefined) {
+              const err302 = {
                 instancePath: instancePath + '/spec/routerAdvertisements',
                 schemaPath: '#/properties/spec/properties/routerAdvertisements/required',
                 keyword: 'required',
@@ -10449,55 +10483,20 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'mode' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err300];
+                vErrors = [err302];
               } else {
-                vErrors.push(err300);
+                vErrors.push(err302);
               }
               errors++;
             }
-            for (const key34 in data124) {
+            for (const key34 in data125) {
               if (!(key34 === 'mode' || key34 === 'minIntervalSeconds' || key34 === 'maxIntervalSeconds')) {
-                const err301 = {
+                const err303 = {
                   instancePath: instancePath + '/spec/routerAdvertisements',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/additionalProperties',
                   keyword: 'additionalProperties',
                   params: { additionalProperty: key34 },
                   message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err301];
-                } else {
-                  vErrors.push(err301);
-                }
-                errors++;
-              }
-            }
-            if (data124.mode !== undefined) {
-              const data125 = data124.mode;
-              if (typeof data125 !== 'string') {
-                const err302 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err302];
-                } else {
-                  vErrors.push(err302);
-                }
-                errors++;
-              }
-              if (!(data125 === 'Disabled' || data125 === 'Stateful' || data125 === 'Stateless')) {
-                const err303 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/enum',
-                  keyword: 'enum',
-                  params: {
-                    allowedValues: schema14.properties.spec.properties.routerAdvertisements.properties.mode.enum,
-                  },
-                  message: 'must be equal to one of the allowed values',
                 };
                 if (vErrors === null) {
                   vErrors = [err303];
@@ -10507,15 +10506,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data124.minIntervalSeconds !== undefined) {
-              const data126 = data124.minIntervalSeconds;
-              if (!(typeof data126 == 'number' && !(data126 % 1) && !isNaN(data126) && isFinite(data126))) {
+            if (data125.mode !== undefined) {
+              const data126 = data125.mode;
+              if (typeof data126 !== 'string') {
                 const err304 = {
-                  instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
-                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/type',
+                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/type',
                   keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
+                  params: { type: 'string' },
+                  message: 'must be string',
                 };
                 if (vErrors === null) {
                   vErrors = [err304];
@@ -10524,9 +10523,44 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                 }
                 errors++;
               }
-              if (typeof data126 == 'number' && isFinite(data126)) {
-                if (data126 > 1350 || isNaN(data126)) {
-                  const err305 = {
+              if (!(data126 === 'Disabled' || data126 === 'Stateful' || data126 === 'Stateless')) {
+                const err305 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements/mode',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/mode/enum',
+                  keyword: 'enum',
+                  params: {
+                    allowedValues: schema14.properties.spec.properties.routerAdvertisements.properties.mode.enum,
+                  },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err305];
+                } else {
+                  vErrors.push(err305);
+                }
+                errors++;
+              }
+            }
+            if (data125.minIntervalSeconds !== undefined) {
+              const data127 = data125.minIntervalSeconds;
+              if (!(typeof data127 == 'number' && !(data127 % 1) && !isNaN(data127) && isFinite(data127))) {
+                const err306 = {
+                  instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
+                  schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err306];
+                } else {
+                  vErrors.push(err306);
+                }
+                errors++;
+              }
+              if (typeof data127 == 'number' && isFinite(data127)) {
+                if (data127 > 1350 || isNaN(data127)) {
+                  const err307 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/maximum',
@@ -10535,14 +10569,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1350',
                   };
                   if (vErrors === null) {
-                    vErrors = [err305];
+                    vErrors = [err307];
                   } else {
-                    vErrors.push(err305);
+                    vErrors.push(err307);
                   }
                   errors++;
                 }
-                if (data126 < 3 || isNaN(data126)) {
-                  const err306 = {
+                if (data127 < 3 || isNaN(data127)) {
+                  const err308 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/minIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/minIntervalSeconds/minimum',
@@ -10551,18 +10585,18 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 3',
                   };
                   if (vErrors === null) {
-                    vErrors = [err306];
+                    vErrors = [err308];
                   } else {
-                    vErrors.push(err306);
+                    vErrors.push(err308);
                   }
                   errors++;
                 }
               }
             }
-            if (data124.maxIntervalSeconds !== undefined) {
-              const data127 = data124.maxIntervalSeconds;
-              if (!(typeof data127 == 'number' && !(data127 % 1) && !isNaN(data127) && isFinite(data127))) {
-                const err307 = {
+            if (data125.maxIntervalSeconds !== undefined) {
+              const data128 = data125.maxIntervalSeconds;
+              if (!(typeof data128 == 'number' && !(data128 % 1) && !isNaN(data128) && isFinite(data128))) {
+                const err309 = {
                   instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                   schemaPath: '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/type',
                   keyword: 'type',
@@ -10570,15 +10604,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err307];
+                  vErrors = [err309];
                 } else {
-                  vErrors.push(err307);
+                  vErrors.push(err309);
                 }
                 errors++;
               }
-              if (typeof data127 == 'number' && isFinite(data127)) {
-                if (data127 > 1800 || isNaN(data127)) {
-                  const err308 = {
+              if (typeof data128 == 'number' && isFinite(data128)) {
+                if (data128 > 1800 || isNaN(data128)) {
+                  const err310 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/maximum',
@@ -10587,14 +10621,14 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1800',
                   };
                   if (vErrors === null) {
-                    vErrors = [err308];
+                    vErrors = [err310];
                   } else {
-                    vErrors.push(err308);
+                    vErrors.push(err310);
                   }
                   errors++;
                 }
-                if (data127 < 4 || isNaN(data127)) {
-                  const err309 = {
+                if (data128 < 4 || isNaN(data128)) {
+                  const err311 = {
                     instancePath: instancePath + '/spec/routerAdvertisements/maxIntervalSeconds',
                     schemaPath:
                       '#/properties/spec/properties/routerAdvertisements/properties/maxIntervalSeconds/minimum',
@@ -10603,16 +10637,16 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 4',
                   };
                   if (vErrors === null) {
-                    vErrors = [err309];
+                    vErrors = [err311];
                   } else {
-                    vErrors.push(err309);
+                    vErrors.push(err311);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err310 = {
+            const err312 = {
               instancePath: instancePath + '/spec/routerAdvertisements',
               schemaPath: '#/properties/spec/properties/routerAdvertisements/type',
               keyword: 'type',
@@ -10620,15 +10654,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err310];
+              vErrors = [err312];
             } else {
-              vErrors.push(err310);
+              vErrors.push(err312);
             }
             errors++;
           }
         }
       } else {
-        const err311 = {
+        const err313 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -10636,17 +10670,17 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err311];
+          vErrors = [err313];
         } else {
-          vErrors.push(err311);
+          vErrors.push(err313);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data128 = data.status;
-      if (!(data128 && typeof data128 == 'object' && !Array.isArray(data128))) {
-        const err312 = {
+      const data129 = data.status;
+      if (!(data129 && typeof data129 == 'object' && !Array.isArray(data129))) {
+        const err314 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -10654,15 +10688,15 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err312];
+          vErrors = [err314];
         } else {
-          vErrors.push(err312);
+          vErrors.push(err314);
         }
         errors++;
       }
     }
   } else {
-    const err313 = {
+    const err315 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -10670,9 +10704,9 @@ function validate13(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err313];
+      vErrors = [err315];
     } else {
-      vErrors.push(err313);
+      vErrors.push(err315);
     }
     errors++;
   }
@@ -15165,6 +15199,7 @@ const schema16 = {
               prefixLength: { type: 'integer', minimum: 8, maximum: 29 },
               cidrs: { type: 'array', minItems: 1, maxItems: 2, items: { type: 'string', maxLength: 64 } },
               egress: { type: 'string', enum: ['Gateway', 'Nodes', 'None'] },
+              defaultIngress: { type: 'string', enum: ['Allow', 'Deny'] },
               allowFrom: { type: 'array', maxItems: 16, items: { type: 'string', maxLength: 63 } },
             },
             required: ['name'],
@@ -15431,6 +15466,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       key2 === 'prefixLength' ||
                       key2 === 'cidrs' ||
                       key2 === 'egress' ||
+                      key2 === 'defaultIngress' ||
                       key2 === 'allowFrom'
                     )
                   ) {
@@ -16137,11 +16173,46 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data5.defaultIngress !== undefined) {
+                  const data21 = data5.defaultIngress;
+                  if (typeof data21 !== 'string') {
+                    const err45 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/defaultIngress',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/defaultIngress/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err45];
+                    } else {
+                      vErrors.push(err45);
+                    }
+                    errors++;
+                  }
+                  if (!(data21 === 'Allow' || data21 === 'Deny')) {
+                    const err46 = {
+                      instancePath: instancePath + '/spec/subnets/' + i0 + '/defaultIngress',
+                      schemaPath: '#/properties/spec/properties/subnets/items/properties/defaultIngress/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues: schema16.properties.spec.properties.subnets.items.properties.defaultIngress.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err46];
+                    } else {
+                      vErrors.push(err46);
+                    }
+                    errors++;
+                  }
+                }
                 if (data5.allowFrom !== undefined) {
-                  const data21 = data5.allowFrom;
-                  if (Array.isArray(data21)) {
-                    if (data21.length > 16) {
-                      const err45 = {
+                  const data22 = data5.allowFrom;
+                  if (Array.isArray(data22)) {
+                    if (data22.length > 16) {
+                      const err47 = {
                         instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom',
                         schemaPath: '#/properties/spec/properties/subnets/items/properties/allowFrom/maxItems',
                         keyword: 'maxItems',
@@ -16149,18 +16220,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err45];
+                        vErrors = [err47];
                       } else {
-                        vErrors.push(err45);
+                        vErrors.push(err47);
                       }
                       errors++;
                     }
-                    const len4 = data21.length;
+                    const len4 = data22.length;
                     for (let i4 = 0; i4 < len4; i4++) {
-                      const data22 = data21[i4];
-                      if (typeof data22 === 'string') {
-                        if (data22.length > 63) {
-                          const err46 = {
+                      const data23 = data22[i4];
+                      if (typeof data23 === 'string') {
+                        if (data23.length > 63) {
+                          const err48 = {
                             instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom/' + i4,
                             schemaPath:
                               '#/properties/spec/properties/subnets/items/properties/allowFrom/items/maxLength',
@@ -16169,14 +16240,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err46];
+                            vErrors = [err48];
                           } else {
-                            vErrors.push(err46);
+                            vErrors.push(err48);
                           }
                           errors++;
                         }
                       } else {
-                        const err47 = {
+                        const err49 = {
                           instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom/' + i4,
                           schemaPath: '#/properties/spec/properties/subnets/items/properties/allowFrom/items/type',
                           keyword: 'type',
@@ -16184,15 +16255,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err47];
+                          vErrors = [err49];
                         } else {
-                          vErrors.push(err47);
+                          vErrors.push(err49);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err48 = {
+                    const err50 = {
                       instancePath: instancePath + '/spec/subnets/' + i0 + '/allowFrom',
                       schemaPath: '#/properties/spec/properties/subnets/items/properties/allowFrom/type',
                       keyword: 'type',
@@ -16200,15 +16271,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err48];
+                      vErrors = [err50];
                     } else {
-                      vErrors.push(err48);
+                      vErrors.push(err50);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err49 = {
+                const err51 = {
                   instancePath: instancePath + '/spec/subnets/' + i0,
                   schemaPath: '#/properties/spec/properties/subnets/items/type',
                   keyword: 'type',
@@ -16216,15 +16287,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err49];
+                  vErrors = [err51];
                 } else {
-                  vErrors.push(err49);
+                  vErrors.push(err51);
                 }
                 errors++;
               }
             }
           } else {
-            const err50 = {
+            const err52 = {
               instancePath: instancePath + '/spec/subnets',
               schemaPath: '#/properties/spec/properties/subnets/type',
               keyword: 'type',
@@ -16232,18 +16303,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err50];
+              vErrors = [err52];
             } else {
-              vErrors.push(err50);
+              vErrors.push(err52);
             }
             errors++;
           }
         }
         if (data3.routes !== undefined) {
-          const data23 = data3.routes;
-          if (Array.isArray(data23)) {
-            if (data23.length > 16) {
-              const err51 = {
+          const data24 = data3.routes;
+          if (Array.isArray(data24)) {
+            if (data24.length > 16) {
+              const err53 = {
                 instancePath: instancePath + '/spec/routes',
                 schemaPath: '#/properties/spec/properties/routes/maxItems',
                 keyword: 'maxItems',
@@ -16251,53 +16322,23 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err51];
+                vErrors = [err53];
               } else {
-                vErrors.push(err51);
+                vErrors.push(err53);
               }
               errors++;
             }
-            const len5 = data23.length;
+            const len5 = data24.length;
             for (let i5 = 0; i5 < len5; i5++) {
-              const data24 = data23[i5];
-              if (data24 && typeof data24 == 'object' && !Array.isArray(data24)) {
-                if (data24.name === undefined) {
-                  const err52 = {
+              const data25 = data24[i5];
+              if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
+                if (data25.name === undefined) {
+                  const err54 = {
                     instancePath: instancePath + '/spec/routes/' + i5,
                     schemaPath: '#/properties/spec/properties/routes/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'name' },
                     message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err52];
-                  } else {
-                    vErrors.push(err52);
-                  }
-                  errors++;
-                }
-                if (data24.destination === undefined) {
-                  const err53 = {
-                    instancePath: instancePath + '/spec/routes/' + i5,
-                    schemaPath: '#/properties/spec/properties/routes/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'destination' },
-                    message: "must have required property '" + 'destination' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err53];
-                  } else {
-                    vErrors.push(err53);
-                  }
-                  errors++;
-                }
-                if (data24.nextHops === undefined) {
-                  const err54 = {
-                    instancePath: instancePath + '/spec/routes/' + i5,
-                    schemaPath: '#/properties/spec/properties/routes/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'nextHops' },
-                    message: "must have required property '" + 'nextHops' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err54];
@@ -16306,48 +16347,44 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key6 in data24) {
+                if (data25.destination === undefined) {
+                  const err55 = {
+                    instancePath: instancePath + '/spec/routes/' + i5,
+                    schemaPath: '#/properties/spec/properties/routes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'destination' },
+                    message: "must have required property '" + 'destination' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err55];
+                  } else {
+                    vErrors.push(err55);
+                  }
+                  errors++;
+                }
+                if (data25.nextHops === undefined) {
+                  const err56 = {
+                    instancePath: instancePath + '/spec/routes/' + i5,
+                    schemaPath: '#/properties/spec/properties/routes/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'nextHops' },
+                    message: "must have required property '" + 'nextHops' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err56];
+                  } else {
+                    vErrors.push(err56);
+                  }
+                  errors++;
+                }
+                for (const key6 in data25) {
                   if (!(key6 === 'name' || key6 === 'destination' || key6 === 'nextHops')) {
-                    const err55 = {
+                    const err57 = {
                       instancePath: instancePath + '/spec/routes/' + i5,
                       schemaPath: '#/properties/spec/properties/routes/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key6 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err55];
-                    } else {
-                      vErrors.push(err55);
-                    }
-                    errors++;
-                  }
-                }
-                if (data24.name !== undefined) {
-                  const data25 = data24.name;
-                  if (typeof data25 === 'string') {
-                    if (data25.length > 63) {
-                      const err56 = {
-                        instancePath: instancePath + '/spec/routes/' + i5 + '/name',
-                        schemaPath: '#/properties/spec/properties/routes/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err56];
-                      } else {
-                        vErrors.push(err56);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err57 = {
-                      instancePath: instancePath + '/spec/routes/' + i5 + '/name',
-                      schemaPath: '#/properties/spec/properties/routes/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err57];
@@ -16357,16 +16394,16 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data24.destination !== undefined) {
-                  const data26 = data24.destination;
+                if (data25.name !== undefined) {
+                  const data26 = data25.name;
                   if (typeof data26 === 'string') {
-                    if (data26.length > 64) {
+                    if (data26.length > 63) {
                       const err58 = {
-                        instancePath: instancePath + '/spec/routes/' + i5 + '/destination',
-                        schemaPath: '#/properties/spec/properties/routes/items/properties/destination/maxLength',
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/name',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/name/maxLength',
                         keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
                         vErrors = [err58];
@@ -16377,8 +16414,8 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err59 = {
-                      instancePath: instancePath + '/spec/routes/' + i5 + '/destination',
-                      schemaPath: '#/properties/spec/properties/routes/items/properties/destination/type',
+                      instancePath: instancePath + '/spec/routes/' + i5 + '/name',
+                      schemaPath: '#/properties/spec/properties/routes/items/properties/name/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -16391,16 +16428,16 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data24.nextHops !== undefined) {
-                  const data27 = data24.nextHops;
-                  if (Array.isArray(data27)) {
-                    if (data27.length > 8) {
+                if (data25.destination !== undefined) {
+                  const data27 = data25.destination;
+                  if (typeof data27 === 'string') {
+                    if (data27.length > 64) {
                       const err60 = {
-                        instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
-                        schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 8 },
-                        message: 'must NOT have more than 8 items',
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/destination',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/destination/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
                         vErrors = [err60];
@@ -16409,8 +16446,42 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    if (data27.length < 1) {
-                      const err61 = {
+                  } else {
+                    const err61 = {
+                      instancePath: instancePath + '/spec/routes/' + i5 + '/destination',
+                      schemaPath: '#/properties/spec/properties/routes/items/properties/destination/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err61];
+                    } else {
+                      vErrors.push(err61);
+                    }
+                    errors++;
+                  }
+                }
+                if (data25.nextHops !== undefined) {
+                  const data28 = data25.nextHops;
+                  if (Array.isArray(data28)) {
+                    if (data28.length > 8) {
+                      const err62 = {
+                        instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
+                        schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 8 },
+                        message: 'must NOT have more than 8 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err62];
+                      } else {
+                        vErrors.push(err62);
+                      }
+                      errors++;
+                    }
+                    if (data28.length < 1) {
+                      const err63 = {
                         instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
                         schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/minItems',
                         keyword: 'minItems',
@@ -16418,18 +16489,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err61];
+                        vErrors = [err63];
                       } else {
-                        vErrors.push(err61);
+                        vErrors.push(err63);
                       }
                       errors++;
                     }
-                    const len6 = data27.length;
+                    const len6 = data28.length;
                     for (let i6 = 0; i6 < len6; i6++) {
-                      const data28 = data27[i6];
-                      if (typeof data28 === 'string') {
-                        if (data28.length > 64) {
-                          const err62 = {
+                      const data29 = data28[i6];
+                      if (typeof data29 === 'string') {
+                        if (data29.length > 64) {
+                          const err64 = {
                             instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops/' + i6,
                             schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/items/maxLength',
                             keyword: 'maxLength',
@@ -16437,14 +16508,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err62];
+                            vErrors = [err64];
                           } else {
-                            vErrors.push(err62);
+                            vErrors.push(err64);
                           }
                           errors++;
                         }
                       } else {
-                        const err63 = {
+                        const err65 = {
                           instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops/' + i6,
                           schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/items/type',
                           keyword: 'type',
@@ -16452,25 +16523,25 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err63];
+                          vErrors = [err65];
                         } else {
-                          vErrors.push(err63);
+                          vErrors.push(err65);
                         }
                         errors++;
                       }
                     }
-                    let i7 = data27.length;
+                    let i7 = data28.length;
                     let j0;
                     if (i7 > 1) {
                       const indices0 = {};
                       for (; i7--; ) {
-                        const item0 = data27[i7];
+                        const item0 = data28[i7];
                         if (typeof item0 !== 'string') {
                           continue;
                         }
                         if (typeof indices0[item0] == 'number') {
                           j0 = indices0[item0];
-                          const err64 = {
+                          const err66 = {
                             instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
                             schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/uniqueItems',
                             keyword: 'uniqueItems',
@@ -16478,9 +16549,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i7 + ' are identical)',
                           };
                           if (vErrors === null) {
-                            vErrors = [err64];
+                            vErrors = [err66];
                           } else {
-                            vErrors.push(err64);
+                            vErrors.push(err66);
                           }
                           errors++;
                           break;
@@ -16489,7 +16560,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                     }
                   } else {
-                    const err65 = {
+                    const err67 = {
                       instancePath: instancePath + '/spec/routes/' + i5 + '/nextHops',
                       schemaPath: '#/properties/spec/properties/routes/items/properties/nextHops/type',
                       keyword: 'type',
@@ -16497,15 +16568,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err65];
+                      vErrors = [err67];
                     } else {
-                      vErrors.push(err65);
+                      vErrors.push(err67);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err66 = {
+                const err68 = {
                   instancePath: instancePath + '/spec/routes/' + i5,
                   schemaPath: '#/properties/spec/properties/routes/items/type',
                   keyword: 'type',
@@ -16513,15 +16584,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err66];
+                  vErrors = [err68];
                 } else {
-                  vErrors.push(err66);
+                  vErrors.push(err68);
                 }
                 errors++;
               }
             }
           } else {
-            const err67 = {
+            const err69 = {
               instancePath: instancePath + '/spec/routes',
               schemaPath: '#/properties/spec/properties/routes/type',
               keyword: 'type',
@@ -16529,18 +16600,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err67];
+              vErrors = [err69];
             } else {
-              vErrors.push(err67);
+              vErrors.push(err69);
             }
             errors++;
           }
         }
         if (data3.peers !== undefined) {
-          const data29 = data3.peers;
-          if (Array.isArray(data29)) {
-            if (data29.length > 16) {
-              const err68 = {
+          const data30 = data3.peers;
+          if (Array.isArray(data30)) {
+            if (data30.length > 16) {
+              const err70 = {
                 instancePath: instancePath + '/spec/peers',
                 schemaPath: '#/properties/spec/properties/peers/maxItems',
                 keyword: 'maxItems',
@@ -16548,18 +16619,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err68];
+                vErrors = [err70];
               } else {
-                vErrors.push(err68);
+                vErrors.push(err70);
               }
               errors++;
             }
-            const len7 = data29.length;
+            const len7 = data30.length;
             for (let i8 = 0; i8 < len7; i8++) {
-              const data30 = data29[i8];
-              if (data30 && typeof data30 == 'object' && !Array.isArray(data30)) {
-                if (data30.namespace === undefined) {
-                  const err69 = {
+              const data31 = data30[i8];
+              if (data31 && typeof data31 == 'object' && !Array.isArray(data31)) {
+                if (data31.namespace === undefined) {
+                  const err71 = {
                     instancePath: instancePath + '/spec/peers/' + i8,
                     schemaPath: '#/properties/spec/properties/peers/items/required',
                     keyword: 'required',
@@ -16567,14 +16638,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespace' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err69];
+                    vErrors = [err71];
                   } else {
-                    vErrors.push(err69);
+                    vErrors.push(err71);
                   }
                   errors++;
                 }
-                if (data30.name === undefined) {
-                  const err70 = {
+                if (data31.name === undefined) {
+                  const err72 = {
                     instancePath: instancePath + '/spec/peers/' + i8,
                     schemaPath: '#/properties/spec/properties/peers/items/required',
                     keyword: 'required',
@@ -16582,54 +16653,20 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'name' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err70];
+                    vErrors = [err72];
                   } else {
-                    vErrors.push(err70);
+                    vErrors.push(err72);
                   }
                   errors++;
                 }
-                for (const key7 in data30) {
+                for (const key7 in data31) {
                   if (!(key7 === 'namespace' || key7 === 'name' || key7 === 'uid')) {
-                    const err71 = {
+                    const err73 = {
                       instancePath: instancePath + '/spec/peers/' + i8,
                       schemaPath: '#/properties/spec/properties/peers/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key7 },
                       message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err71];
-                    } else {
-                      vErrors.push(err71);
-                    }
-                    errors++;
-                  }
-                }
-                if (data30.namespace !== undefined) {
-                  const data31 = data30.namespace;
-                  if (typeof data31 === 'string') {
-                    if (data31.length > 63) {
-                      const err72 = {
-                        instancePath: instancePath + '/spec/peers/' + i8 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/peers/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err72];
-                      } else {
-                        vErrors.push(err72);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err73 = {
-                      instancePath: instancePath + '/spec/peers/' + i8 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/peers/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
                     };
                     if (vErrors === null) {
                       vErrors = [err73];
@@ -16639,13 +16676,13 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data30.name !== undefined) {
-                  const data32 = data30.name;
+                if (data31.namespace !== undefined) {
+                  const data32 = data31.namespace;
                   if (typeof data32 === 'string') {
                     if (data32.length > 63) {
                       const err74 = {
-                        instancePath: instancePath + '/spec/peers/' + i8 + '/name',
-                        schemaPath: '#/properties/spec/properties/peers/items/properties/name/maxLength',
+                        instancePath: instancePath + '/spec/peers/' + i8 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/peers/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
@@ -16659,8 +16696,8 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err75 = {
-                      instancePath: instancePath + '/spec/peers/' + i8 + '/name',
-                      schemaPath: '#/properties/spec/properties/peers/items/properties/name/type',
+                      instancePath: instancePath + '/spec/peers/' + i8 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/peers/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -16673,16 +16710,16 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data30.uid !== undefined) {
-                  const data33 = data30.uid;
+                if (data31.name !== undefined) {
+                  const data33 = data31.name;
                   if (typeof data33 === 'string') {
-                    if (data33.length > 160) {
+                    if (data33.length > 63) {
                       const err76 = {
-                        instancePath: instancePath + '/spec/peers/' + i8 + '/uid',
-                        schemaPath: '#/properties/spec/properties/peers/items/properties/uid/maxLength',
+                        instancePath: instancePath + '/spec/peers/' + i8 + '/name',
+                        schemaPath: '#/properties/spec/properties/peers/items/properties/name/maxLength',
                         keyword: 'maxLength',
-                        params: { limit: 160 },
-                        message: 'must NOT have more than 160 characters',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
                         vErrors = [err76];
@@ -16693,8 +16730,8 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                   } else {
                     const err77 = {
-                      instancePath: instancePath + '/spec/peers/' + i8 + '/uid',
-                      schemaPath: '#/properties/spec/properties/peers/items/properties/uid/type',
+                      instancePath: instancePath + '/spec/peers/' + i8 + '/name',
+                      schemaPath: '#/properties/spec/properties/peers/items/properties/name/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
@@ -16707,49 +16744,47 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
+                if (data31.uid !== undefined) {
+                  const data34 = data31.uid;
+                  if (typeof data34 === 'string') {
+                    if (data34.length > 160) {
+                      const err78 = {
+                        instancePath: instancePath + '/spec/peers/' + i8 + '/uid',
+                        schemaPath: '#/properties/spec/properties/peers/items/properties/uid/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 160 },
+                        message: 'must NOT have more than 160 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err78];
+                      } else {
+                        vErrors.push(err78);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err79 = {
+                      instancePath: instancePath + '/spec/peers/' + i8 + '/uid',
+                      schemaPath: '#/properties/spec/properties/peers/items/properties/uid/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err79];
+                    } else {
+                      vErrors.push(err79);
+                    }
+                    errors++;
+                  }
+                }
               } else {
-                const err78 = {
+                const err80 = {
                   instancePath: instancePath + '/spec/peers/' + i8,
                   schemaPath: '#/properties/spec/properties/peers/items/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err78];
-                } else {
-                  vErrors.push(err78);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err79 = {
-              instancePath: instancePath + '/spec/peers',
-              schemaPath: '#/properties/spec/properties/peers/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err79];
-            } else {
-              vErrors.push(err79);
-            }
-            errors++;
-          }
-        }
-        if (data3.allocated !== undefined) {
-          const data34 = data3.allocated;
-          if (data34 && typeof data34 == 'object' && !Array.isArray(data34)) {
-            for (const key8 in data34) {
-              if (!(key8 === 'subnets' || key8 === 'addresses' || key8 === 'peers')) {
-                const err80 = {
-                  instancePath: instancePath + '/spec/allocated',
-                  schemaPath: '#/properties/spec/properties/allocated/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key8 },
-                  message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
                   vErrors = [err80];
@@ -16759,11 +16794,47 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data34.subnets !== undefined) {
-              const data35 = data34.subnets;
-              if (Array.isArray(data35)) {
-                if (data35.length > 16) {
-                  const err81 = {
+          } else {
+            const err81 = {
+              instancePath: instancePath + '/spec/peers',
+              schemaPath: '#/properties/spec/properties/peers/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err81];
+            } else {
+              vErrors.push(err81);
+            }
+            errors++;
+          }
+        }
+        if (data3.allocated !== undefined) {
+          const data35 = data3.allocated;
+          if (data35 && typeof data35 == 'object' && !Array.isArray(data35)) {
+            for (const key8 in data35) {
+              if (!(key8 === 'subnets' || key8 === 'addresses' || key8 === 'peers')) {
+                const err82 = {
+                  instancePath: instancePath + '/spec/allocated',
+                  schemaPath: '#/properties/spec/properties/allocated/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key8 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err82];
+                } else {
+                  vErrors.push(err82);
+                }
+                errors++;
+              }
+            }
+            if (data35.subnets !== undefined) {
+              const data36 = data35.subnets;
+              if (Array.isArray(data36)) {
+                if (data36.length > 16) {
+                  const err83 = {
                     instancePath: instancePath + '/spec/allocated/subnets',
                     schemaPath: '#/properties/spec/properties/allocated/properties/subnets/maxItems',
                     keyword: 'maxItems',
@@ -16771,18 +16842,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 16 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err81];
+                    vErrors = [err83];
                   } else {
-                    vErrors.push(err81);
+                    vErrors.push(err83);
                   }
                   errors++;
                 }
-                const len8 = data35.length;
+                const len8 = data36.length;
                 for (let i9 = 0; i9 < len8; i9++) {
-                  const data36 = data35[i9];
-                  if (data36 && typeof data36 == 'object' && !Array.isArray(data36)) {
-                    if (data36.name === undefined) {
-                      const err82 = {
+                  const data37 = data36[i9];
+                  if (data37 && typeof data37 == 'object' && !Array.isArray(data37)) {
+                    if (data37.name === undefined) {
+                      const err84 = {
                         instancePath: instancePath + '/spec/allocated/subnets/' + i9,
                         schemaPath: '#/properties/spec/properties/allocated/properties/subnets/items/required',
                         keyword: 'required',
@@ -16790,14 +16861,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'name' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err82];
+                        vErrors = [err84];
                       } else {
-                        vErrors.push(err82);
+                        vErrors.push(err84);
                       }
                       errors++;
                     }
-                    if (data36.cidrs === undefined) {
-                      const err83 = {
+                    if (data37.cidrs === undefined) {
+                      const err85 = {
                         instancePath: instancePath + '/spec/allocated/subnets/' + i9,
                         schemaPath: '#/properties/spec/properties/allocated/properties/subnets/items/required',
                         keyword: 'required',
@@ -16805,57 +16876,21 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'cidrs' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err83];
+                        vErrors = [err85];
                       } else {
-                        vErrors.push(err83);
+                        vErrors.push(err85);
                       }
                       errors++;
                     }
-                    for (const key9 in data36) {
+                    for (const key9 in data37) {
                       if (!(key9 === 'name' || key9 === 'cidrs' || key9 === 'gateways')) {
-                        const err84 = {
+                        const err86 = {
                           instancePath: instancePath + '/spec/allocated/subnets/' + i9,
                           schemaPath:
                             '#/properties/spec/properties/allocated/properties/subnets/items/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key9 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err84];
-                        } else {
-                          vErrors.push(err84);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data36.name !== undefined) {
-                      const data37 = data36.name;
-                      if (typeof data37 === 'string') {
-                        if (data37.length > 63) {
-                          const err85 = {
-                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/name',
-                            schemaPath:
-                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/name/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err85];
-                          } else {
-                            vErrors.push(err85);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err86 = {
-                          instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/name',
-                          schemaPath:
-                            '#/properties/spec/properties/allocated/properties/subnets/items/properties/name/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err86];
@@ -16865,17 +16900,17 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data36.cidrs !== undefined) {
-                      const data38 = data36.cidrs;
-                      if (Array.isArray(data38)) {
-                        if (data38.length > 2) {
+                    if (data37.name !== undefined) {
+                      const data38 = data37.name;
+                      if (typeof data38 === 'string') {
+                        if (data38.length > 63) {
                           const err87 = {
-                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/name',
                             schemaPath:
-                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 2 },
-                            message: 'must NOT have more than 2 items',
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/name/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err87];
@@ -16884,8 +16919,44 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
-                        if (data38.length < 1) {
-                          const err88 = {
+                      } else {
+                        const err88 = {
+                          instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/name',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/subnets/items/properties/name/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err88];
+                        } else {
+                          vErrors.push(err88);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data37.cidrs !== undefined) {
+                      const data39 = data37.cidrs;
+                      if (Array.isArray(data39)) {
+                        if (data39.length > 2) {
+                          const err89 = {
+                            instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 2 },
+                            message: 'must NOT have more than 2 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err89];
+                          } else {
+                            vErrors.push(err89);
+                          }
+                          errors++;
+                        }
+                        if (data39.length < 1) {
+                          const err90 = {
                             instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
                             schemaPath:
                               '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/minItems',
@@ -16894,18 +16965,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have fewer than 1 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err88];
+                            vErrors = [err90];
                           } else {
-                            vErrors.push(err88);
+                            vErrors.push(err90);
                           }
                           errors++;
                         }
-                        const len9 = data38.length;
+                        const len9 = data39.length;
                         for (let i10 = 0; i10 < len9; i10++) {
-                          const data39 = data38[i10];
-                          if (typeof data39 === 'string') {
-                            if (data39.length > 64) {
-                              const err89 = {
+                          const data40 = data39[i10];
+                          if (typeof data40 === 'string') {
+                            if (data40.length > 64) {
+                              const err91 = {
                                 instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs/' + i10,
                                 schemaPath:
                                   '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/items/maxLength',
@@ -16914,14 +16985,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 64 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err89];
+                                vErrors = [err91];
                               } else {
-                                vErrors.push(err89);
+                                vErrors.push(err91);
                               }
                               errors++;
                             }
                           } else {
-                            const err90 = {
+                            const err92 = {
                               instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs/' + i10,
                               schemaPath:
                                 '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/items/type',
@@ -16930,15 +17001,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err90];
+                              vErrors = [err92];
                             } else {
-                              vErrors.push(err90);
+                              vErrors.push(err92);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err91 = {
+                        const err93 = {
                           instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/cidrs',
                           schemaPath:
                             '#/properties/spec/properties/allocated/properties/subnets/items/properties/cidrs/type',
@@ -16947,18 +17018,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err91];
+                          vErrors = [err93];
                         } else {
-                          vErrors.push(err91);
+                          vErrors.push(err93);
                         }
                         errors++;
                       }
                     }
-                    if (data36.gateways !== undefined) {
-                      const data40 = data36.gateways;
-                      if (Array.isArray(data40)) {
-                        if (data40.length > 2) {
-                          const err92 = {
+                    if (data37.gateways !== undefined) {
+                      const data41 = data37.gateways;
+                      if (Array.isArray(data41)) {
+                        if (data41.length > 2) {
+                          const err94 = {
                             instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways',
                             schemaPath:
                               '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/maxItems',
@@ -16967,14 +17038,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 2 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err92];
+                            vErrors = [err94];
                           } else {
-                            vErrors.push(err92);
+                            vErrors.push(err94);
                           }
                           errors++;
                         }
-                        if (data40.length < 1) {
-                          const err93 = {
+                        if (data41.length < 1) {
+                          const err95 = {
                             instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways',
                             schemaPath:
                               '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/minItems',
@@ -16983,18 +17054,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have fewer than 1 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err93];
+                            vErrors = [err95];
                           } else {
-                            vErrors.push(err93);
+                            vErrors.push(err95);
                           }
                           errors++;
                         }
-                        const len10 = data40.length;
+                        const len10 = data41.length;
                         for (let i11 = 0; i11 < len10; i11++) {
-                          const data41 = data40[i11];
-                          if (typeof data41 === 'string') {
-                            if (data41.length > 64) {
-                              const err94 = {
+                          const data42 = data41[i11];
+                          if (typeof data42 === 'string') {
+                            if (data42.length > 64) {
+                              const err96 = {
                                 instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways/' + i11,
                                 schemaPath:
                                   '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/items/maxLength',
@@ -17003,14 +17074,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 64 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err94];
+                                vErrors = [err96];
                               } else {
-                                vErrors.push(err94);
+                                vErrors.push(err96);
                               }
                               errors++;
                             }
                           } else {
-                            const err95 = {
+                            const err97 = {
                               instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways/' + i11,
                               schemaPath:
                                 '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/items/type',
@@ -17019,15 +17090,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err95];
+                              vErrors = [err97];
                             } else {
-                              vErrors.push(err95);
+                              vErrors.push(err97);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err96 = {
+                        const err98 = {
                           instancePath: instancePath + '/spec/allocated/subnets/' + i9 + '/gateways',
                           schemaPath:
                             '#/properties/spec/properties/allocated/properties/subnets/items/properties/gateways/type',
@@ -17036,15 +17107,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err96];
+                          vErrors = [err98];
                         } else {
-                          vErrors.push(err96);
+                          vErrors.push(err98);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err97 = {
+                    const err99 = {
                       instancePath: instancePath + '/spec/allocated/subnets/' + i9,
                       schemaPath: '#/properties/spec/properties/allocated/properties/subnets/items/type',
                       keyword: 'type',
@@ -17052,15 +17123,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err97];
+                      vErrors = [err99];
                     } else {
-                      vErrors.push(err97);
+                      vErrors.push(err99);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err98 = {
+                const err100 = {
                   instancePath: instancePath + '/spec/allocated/subnets',
                   schemaPath: '#/properties/spec/properties/allocated/properties/subnets/type',
                   keyword: 'type',
@@ -17068,18 +17139,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err98];
+                  vErrors = [err100];
                 } else {
-                  vErrors.push(err98);
+                  vErrors.push(err100);
                 }
                 errors++;
               }
             }
-            if (data34.addresses !== undefined) {
-              const data42 = data34.addresses;
-              if (Array.isArray(data42)) {
-                if (data42.length > 8) {
-                  const err99 = {
+            if (data35.addresses !== undefined) {
+              const data43 = data35.addresses;
+              if (Array.isArray(data43)) {
+                if (data43.length > 8) {
+                  const err101 = {
                     instancePath: instancePath + '/spec/allocated/addresses',
                     schemaPath: '#/properties/spec/properties/allocated/properties/addresses/maxItems',
                     keyword: 'maxItems',
@@ -17087,18 +17158,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 8 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err99];
+                    vErrors = [err101];
                   } else {
-                    vErrors.push(err99);
+                    vErrors.push(err101);
                   }
                   errors++;
                 }
-                const len11 = data42.length;
+                const len11 = data43.length;
                 for (let i12 = 0; i12 < len11; i12++) {
-                  const data43 = data42[i12];
-                  if (typeof data43 === 'string') {
-                    if (data43.length > 64) {
-                      const err100 = {
+                  const data44 = data43[i12];
+                  if (typeof data44 === 'string') {
+                    if (data44.length > 64) {
+                      const err102 = {
                         instancePath: instancePath + '/spec/allocated/addresses/' + i12,
                         schemaPath: '#/properties/spec/properties/allocated/properties/addresses/items/maxLength',
                         keyword: 'maxLength',
@@ -17106,14 +17177,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err100];
+                        vErrors = [err102];
                       } else {
-                        vErrors.push(err100);
+                        vErrors.push(err102);
                       }
                       errors++;
                     }
                   } else {
-                    const err101 = {
+                    const err103 = {
                       instancePath: instancePath + '/spec/allocated/addresses/' + i12,
                       schemaPath: '#/properties/spec/properties/allocated/properties/addresses/items/type',
                       keyword: 'type',
@@ -17121,15 +17192,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err101];
+                      vErrors = [err103];
                     } else {
-                      vErrors.push(err101);
+                      vErrors.push(err103);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err102 = {
+                const err104 = {
                   instancePath: instancePath + '/spec/allocated/addresses',
                   schemaPath: '#/properties/spec/properties/allocated/properties/addresses/type',
                   keyword: 'type',
@@ -17137,18 +17208,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err102];
+                  vErrors = [err104];
                 } else {
-                  vErrors.push(err102);
+                  vErrors.push(err104);
                 }
                 errors++;
               }
             }
-            if (data34.peers !== undefined) {
-              const data44 = data34.peers;
-              if (Array.isArray(data44)) {
-                if (data44.length > 16) {
-                  const err103 = {
+            if (data35.peers !== undefined) {
+              const data45 = data35.peers;
+              if (Array.isArray(data45)) {
+                if (data45.length > 16) {
+                  const err105 = {
                     instancePath: instancePath + '/spec/allocated/peers',
                     schemaPath: '#/properties/spec/properties/allocated/properties/peers/maxItems',
                     keyword: 'maxItems',
@@ -17156,18 +17227,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 16 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err103];
+                    vErrors = [err105];
                   } else {
-                    vErrors.push(err103);
+                    vErrors.push(err105);
                   }
                   errors++;
                 }
-                const len12 = data44.length;
+                const len12 = data45.length;
                 for (let i13 = 0; i13 < len12; i13++) {
-                  const data45 = data44[i13];
-                  if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
-                    if (data45.namespace === undefined) {
-                      const err104 = {
+                  const data46 = data45[i13];
+                  if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
+                    if (data46.namespace === undefined) {
+                      const err106 = {
                         instancePath: instancePath + '/spec/allocated/peers/' + i13,
                         schemaPath: '#/properties/spec/properties/allocated/properties/peers/items/required',
                         keyword: 'required',
@@ -17175,14 +17246,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'namespace' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err104];
+                        vErrors = [err106];
                       } else {
-                        vErrors.push(err104);
+                        vErrors.push(err106);
                       }
                       errors++;
                     }
-                    if (data45.name === undefined) {
-                      const err105 = {
+                    if (data46.name === undefined) {
+                      const err107 = {
                         instancePath: instancePath + '/spec/allocated/peers/' + i13,
                         schemaPath: '#/properties/spec/properties/allocated/properties/peers/items/required',
                         keyword: 'required',
@@ -17190,57 +17261,21 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'name' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err105];
+                        vErrors = [err107];
                       } else {
-                        vErrors.push(err105);
+                        vErrors.push(err107);
                       }
                       errors++;
                     }
-                    for (const key10 in data45) {
+                    for (const key10 in data46) {
                       if (!(key10 === 'namespace' || key10 === 'name' || key10 === 'uid')) {
-                        const err106 = {
+                        const err108 = {
                           instancePath: instancePath + '/spec/allocated/peers/' + i13,
                           schemaPath:
                             '#/properties/spec/properties/allocated/properties/peers/items/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key10 },
                           message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err106];
-                        } else {
-                          vErrors.push(err106);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data45.namespace !== undefined) {
-                      const data46 = data45.namespace;
-                      if (typeof data46 === 'string') {
-                        if (data46.length > 63) {
-                          const err107 = {
-                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/namespace',
-                            schemaPath:
-                              '#/properties/spec/properties/allocated/properties/peers/items/properties/namespace/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err107];
-                          } else {
-                            vErrors.push(err107);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err108 = {
-                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/namespace',
-                          schemaPath:
-                            '#/properties/spec/properties/allocated/properties/peers/items/properties/namespace/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err108];
@@ -17250,14 +17285,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data45.name !== undefined) {
-                      const data47 = data45.name;
+                    if (data46.namespace !== undefined) {
+                      const data47 = data46.namespace;
                       if (typeof data47 === 'string') {
                         if (data47.length > 63) {
                           const err109 = {
-                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/name',
+                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/namespace',
                             schemaPath:
-                              '#/properties/spec/properties/allocated/properties/peers/items/properties/name/maxLength',
+                              '#/properties/spec/properties/allocated/properties/peers/items/properties/namespace/maxLength',
                             keyword: 'maxLength',
                             params: { limit: 63 },
                             message: 'must NOT have more than 63 characters',
@@ -17271,9 +17306,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err110 = {
-                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/name',
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/namespace',
                           schemaPath:
-                            '#/properties/spec/properties/allocated/properties/peers/items/properties/name/type',
+                            '#/properties/spec/properties/allocated/properties/peers/items/properties/namespace/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -17286,17 +17321,17 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data45.uid !== undefined) {
-                      const data48 = data45.uid;
+                    if (data46.name !== undefined) {
+                      const data48 = data46.name;
                       if (typeof data48 === 'string') {
-                        if (data48.length > 160) {
+                        if (data48.length > 63) {
                           const err111 = {
-                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/uid',
+                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/name',
                             schemaPath:
-                              '#/properties/spec/properties/allocated/properties/peers/items/properties/uid/maxLength',
+                              '#/properties/spec/properties/allocated/properties/peers/items/properties/name/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 160 },
-                            message: 'must NOT have more than 160 characters',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
                             vErrors = [err111];
@@ -17307,9 +17342,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err112 = {
-                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/uid',
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/name',
                           schemaPath:
-                            '#/properties/spec/properties/allocated/properties/peers/items/properties/uid/type',
+                            '#/properties/spec/properties/allocated/properties/peers/items/properties/name/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
@@ -17322,8 +17357,44 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
+                    if (data46.uid !== undefined) {
+                      const data49 = data46.uid;
+                      if (typeof data49 === 'string') {
+                        if (data49.length > 160) {
+                          const err113 = {
+                            instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/uid',
+                            schemaPath:
+                              '#/properties/spec/properties/allocated/properties/peers/items/properties/uid/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 160 },
+                            message: 'must NOT have more than 160 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err113];
+                          } else {
+                            vErrors.push(err113);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err114 = {
+                          instancePath: instancePath + '/spec/allocated/peers/' + i13 + '/uid',
+                          schemaPath:
+                            '#/properties/spec/properties/allocated/properties/peers/items/properties/uid/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err114];
+                        } else {
+                          vErrors.push(err114);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err113 = {
+                    const err115 = {
                       instancePath: instancePath + '/spec/allocated/peers/' + i13,
                       schemaPath: '#/properties/spec/properties/allocated/properties/peers/items/type',
                       keyword: 'type',
@@ -17331,15 +17402,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err113];
+                      vErrors = [err115];
                     } else {
-                      vErrors.push(err113);
+                      vErrors.push(err115);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err114 = {
+                const err116 = {
                   instancePath: instancePath + '/spec/allocated/peers',
                   schemaPath: '#/properties/spec/properties/allocated/properties/peers/type',
                   keyword: 'type',
@@ -17347,15 +17418,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err114];
+                  vErrors = [err116];
                 } else {
-                  vErrors.push(err114);
+                  vErrors.push(err116);
                 }
                 errors++;
               }
             }
           } else {
-            const err115 = {
+            const err117 = {
               instancePath: instancePath + '/spec/allocated',
               schemaPath: '#/properties/spec/properties/allocated/type',
               keyword: 'type',
@@ -17363,18 +17434,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err115];
+              vErrors = [err117];
             } else {
-              vErrors.push(err115);
+              vErrors.push(err117);
             }
             errors++;
           }
         }
         if (data3.exposedServices !== undefined) {
-          const data49 = data3.exposedServices;
-          if (Array.isArray(data49)) {
-            if (data49.length > 16) {
-              const err116 = {
+          const data50 = data3.exposedServices;
+          if (Array.isArray(data50)) {
+            if (data50.length > 16) {
+              const err118 = {
                 instancePath: instancePath + '/spec/exposedServices',
                 schemaPath: '#/properties/spec/properties/exposedServices/maxItems',
                 keyword: 'maxItems',
@@ -17382,18 +17453,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err116];
+                vErrors = [err118];
               } else {
-                vErrors.push(err116);
+                vErrors.push(err118);
               }
               errors++;
             }
-            const len13 = data49.length;
+            const len13 = data50.length;
             for (let i14 = 0; i14 < len13; i14++) {
-              const data50 = data49[i14];
-              if (typeof data50 === 'string') {
-                if (data50.length > 63) {
-                  const err117 = {
+              const data51 = data50[i14];
+              if (typeof data51 === 'string') {
+                if (data51.length > 63) {
+                  const err119 = {
                     instancePath: instancePath + '/spec/exposedServices/' + i14,
                     schemaPath: '#/properties/spec/properties/exposedServices/items/maxLength',
                     keyword: 'maxLength',
@@ -17401,14 +17472,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 63 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err117];
+                    vErrors = [err119];
                   } else {
-                    vErrors.push(err117);
+                    vErrors.push(err119);
                   }
                   errors++;
                 }
               } else {
-                const err118 = {
+                const err120 = {
                   instancePath: instancePath + '/spec/exposedServices/' + i14,
                   schemaPath: '#/properties/spec/properties/exposedServices/items/type',
                   keyword: 'type',
@@ -17416,25 +17487,25 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err118];
+                  vErrors = [err120];
                 } else {
-                  vErrors.push(err118);
+                  vErrors.push(err120);
                 }
                 errors++;
               }
             }
-            let i15 = data49.length;
+            let i15 = data50.length;
             let j1;
             if (i15 > 1) {
               const indices1 = {};
               for (; i15--; ) {
-                const item1 = data49[i15];
+                const item1 = data50[i15];
                 if (typeof item1 !== 'string') {
                   continue;
                 }
                 if (typeof indices1[item1] == 'number') {
                   j1 = indices1[item1];
-                  const err119 = {
+                  const err121 = {
                     instancePath: instancePath + '/spec/exposedServices',
                     schemaPath: '#/properties/spec/properties/exposedServices/uniqueItems',
                     keyword: 'uniqueItems',
@@ -17442,9 +17513,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have duplicate items (items ## ' + j1 + ' and ' + i15 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err119];
+                    vErrors = [err121];
                   } else {
-                    vErrors.push(err119);
+                    vErrors.push(err121);
                   }
                   errors++;
                   break;
@@ -17453,7 +17524,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               }
             }
           } else {
-            const err120 = {
+            const err122 = {
               instancePath: instancePath + '/spec/exposedServices',
               schemaPath: '#/properties/spec/properties/exposedServices/type',
               keyword: 'type',
@@ -17461,18 +17532,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err120];
+              vErrors = [err122];
             } else {
-              vErrors.push(err120);
+              vErrors.push(err122);
             }
             errors++;
           }
         }
         if (data3.sharedServices !== undefined) {
-          const data51 = data3.sharedServices;
-          if (Array.isArray(data51)) {
-            if (data51.length > 16) {
-              const err121 = {
+          const data52 = data3.sharedServices;
+          if (Array.isArray(data52)) {
+            if (data52.length > 16) {
+              const err123 = {
                 instancePath: instancePath + '/spec/sharedServices',
                 schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
                 keyword: 'maxItems',
@@ -17480,18 +17551,18 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 16 items',
               };
               if (vErrors === null) {
-                vErrors = [err121];
+                vErrors = [err123];
               } else {
-                vErrors.push(err121);
+                vErrors.push(err123);
               }
               errors++;
             }
-            const len14 = data51.length;
+            const len14 = data52.length;
             for (let i16 = 0; i16 < len14; i16++) {
-              const data52 = data51[i16];
-              if (typeof data52 === 'string') {
-                if (data52.length > 63) {
-                  const err122 = {
+              const data53 = data52[i16];
+              if (typeof data53 === 'string') {
+                if (data53.length > 63) {
+                  const err124 = {
                     instancePath: instancePath + '/spec/sharedServices/' + i16,
                     schemaPath: '#/properties/spec/properties/sharedServices/items/maxLength',
                     keyword: 'maxLength',
@@ -17499,14 +17570,14 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 63 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err122];
+                    vErrors = [err124];
                   } else {
-                    vErrors.push(err122);
+                    vErrors.push(err124);
                   }
                   errors++;
                 }
               } else {
-                const err123 = {
+                const err125 = {
                   instancePath: instancePath + '/spec/sharedServices/' + i16,
                   schemaPath: '#/properties/spec/properties/sharedServices/items/type',
                   keyword: 'type',
@@ -17514,25 +17585,25 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err123];
+                  vErrors = [err125];
                 } else {
-                  vErrors.push(err123);
+                  vErrors.push(err125);
                 }
                 errors++;
               }
             }
-            let i17 = data51.length;
+            let i17 = data52.length;
             let j2;
             if (i17 > 1) {
               const indices2 = {};
               for (; i17--; ) {
-                const item2 = data51[i17];
+                const item2 = data52[i17];
                 if (typeof item2 !== 'string') {
                   continue;
                 }
                 if (typeof indices2[item2] == 'number') {
                   j2 = indices2[item2];
-                  const err124 = {
+                  const err126 = {
                     instancePath: instancePath + '/spec/sharedServices',
                     schemaPath: '#/properties/spec/properties/sharedServices/uniqueItems',
                     keyword: 'uniqueItems',
@@ -17540,9 +17611,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i17 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err124];
+                    vErrors = [err126];
                   } else {
-                    vErrors.push(err124);
+                    vErrors.push(err126);
                   }
                   errors++;
                   break;
@@ -17551,7 +17622,7 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               }
             }
           } else {
-            const err125 = {
+            const err127 = {
               instancePath: instancePath + '/spec/sharedServices',
               schemaPath: '#/properties/spec/properties/sharedServices/type',
               keyword: 'type',
@@ -17559,15 +17630,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err125];
+              vErrors = [err127];
             } else {
-              vErrors.push(err125);
+              vErrors.push(err127);
             }
             errors++;
           }
         }
       } else {
-        const err126 = {
+        const err128 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -17575,17 +17646,17 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err126];
+          vErrors = [err128];
         } else {
-          vErrors.push(err126);
+          vErrors.push(err128);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data53 = data.status;
-      if (!(data53 && typeof data53 == 'object' && !Array.isArray(data53))) {
-        const err127 = {
+      const data54 = data.status;
+      if (!(data54 && typeof data54 == 'object' && !Array.isArray(data54))) {
+        const err129 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -17593,15 +17664,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err127];
+          vErrors = [err129];
         } else {
-          vErrors.push(err127);
+          vErrors.push(err129);
         }
         errors++;
       }
     }
   } else {
-    const err128 = {
+    const err130 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -17609,9 +17680,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err128];
+      vErrors = [err130];
     } else {
-      vErrors.push(err128);
+      vErrors.push(err130);
     }
     errors++;
   }

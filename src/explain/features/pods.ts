@@ -10,6 +10,7 @@ import { familyName } from '../../net/address.ts';
 import { hybridWays } from '../../preview/hybrid.ts';
 import { type PodNetwork, podNetwork } from '../../preview/pod-network.ts';
 import { reachedText } from '../../preview/reached-ranges.ts';
+import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
 import type { World } from '../../store/store.ts';
 import { claimOfPods } from '../../topology/addressing/claimed-namespaces.ts';
 import { candidates, whyUnserved } from '../../topology/addressing/subnet-selection.ts';
@@ -166,7 +167,9 @@ function policiesOf(network: PodNetwork, direction: 'ingress' | 'egress'): strin
     network.clusterPolicies[direction].flatMap(({ name, tier }) =>
       tier === wanted ? [`ClusterNetworkPolicy ${name}`] : [],
     );
-  const isolating = network.policies[direction];
+  const isolating = network.policies[direction].map((name) =>
+    isSubnetDefault(name) ? `no connection: ${closedBySubnet(name)}` : name,
+  );
   // What the policies of a namespace do not allow never gets to tier Baseline.
   const steps = [ofTier('Admin'), isolating, isolating.length > 0 ? [] : ofTier('Baseline')];
   const present = steps.filter((step) => step.length > 0).map((step) => step.join(', '));

@@ -76,6 +76,11 @@ function byIsolation({ world, names, packet }: Story, { side, inport, outport }:
   const policies = ip ? ipIsolatedBy(world, ip, direction) : [];
   const shown = [...new Set(policies.map(([kind, key]) => names.of(kind, key)))];
   const other = direction === 'ingress' ? packet.from : packet.to;
+  if (policies[0]?.[0] === 'Subnet')
+    return plain(
+      `Dropped by ${shown[0]}: it has defaultIngress: Deny, and no NetworkPolicy or SecurityGroup selects the receiver. Add one that allows ${names.end(other)} ${onPort(packet)}.`,
+      policies,
+    );
   const rule = policies.length === 1 ? `no ${direction} rule allows` : `none of their ${direction} rules allows`;
   const isByAddress =
     direction === 'egress' &&

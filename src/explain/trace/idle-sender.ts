@@ -5,7 +5,7 @@ import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 import { vpcOfPod } from '../../preview/doors.ts';
 import { addressIn } from '../../preview/plan/reach-probes.ts';
-import { type Party, policyVerdict } from '../../preview/policy-verdict.ts';
+import { type Party, partyPodOf, policyVerdict } from '../../preview/policy-verdict.ts';
 import type { World } from '../../store/store.ts';
 import { candidates } from '../../topology/addressing/subnet-selection.ts';
 import { hostPortsAt } from '../../topology/services/node-doors.ts';
@@ -45,16 +45,16 @@ export function idleSenderAnswer(
   if (pod && named.key !== undefined && named.key !== seen.key && vpcOfPod({ world }, pod) !== vpc)
     return answer('Dropped', `Dropped: ${receiver} is in another Vpc. Create a VpcPeering to connect them.`);
   const ranges = world.get('Subnet', candidates(world, template)[0] ?? '')?.spec.cidrs ?? [];
-  const from = partyOf(
+  const address =
     sameFamily(
       ranges.flatMap((cidr) => addressIn({ cidr }) ?? []),
       named.address,
-    ) ?? '',
-    template,
-  );
+    ) ?? '';
+  const from = { address, pod: partyPodOf(world, template) };
   const host = endAt(world, vpc, target.address);
   const to = {
-    ...partyOf(target.address, pod),
+    address: target.address,
+    ...(pod && { pod: partyPodOf(world, pod) }),
     node: host.kind === 'Node' ? host.key : undefined,
     domainName: named.domainName,
   };
@@ -69,9 +69,6 @@ export function idleSenderAnswer(
   }
   return answer(pod ? 'Delivered' : 'Left', `The policies allow ${traffic} to ${receiver}.`);
 }
-
-const partyOf = (address: string, pod: PodFacts | undefined): Party =>
-  pod ? { address, pod: { ...pod, namespace: pod.meta.namespace } } : { address };
 
 /** `undefined` for a port of a Service without an endpoint. */
 function targetOf(world: World<Inputs>, end: End, { protocol, port }: Transport): Target | undefined {

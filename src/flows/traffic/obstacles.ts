@@ -6,6 +6,7 @@ import { ipsByTarget, podsOfNamespace, targetKey } from '../../model/indexes.ts'
 import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
 import { type Address, familyOf, formatAddress } from '../../net/address.ts';
 import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
+import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
 import { equal } from '../../store/equal.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { addressesOf } from '../../topology/addressing/ip.ts';
@@ -181,7 +182,13 @@ export class Obstacles {
       key,
       // Another pod of the workload may run elsewhere.
       host: pod.meta.name === name ? pod.node : undefined,
-      pod: { ...pod, namespace: pod.meta.namespace, interface: spec?.interface ?? mainInterface, ipLabels },
+      pod: {
+        ...pod,
+        namespace: pod.meta.namespace,
+        interface: spec?.interface ?? mainInterface,
+        ipLabels,
+        subnet: place?.subnet,
+      },
       ...(place ? { place } : {}),
     };
   }
@@ -207,6 +214,7 @@ function refusal(
     return isUnsure
       ? [{ at, cause: `an ${at} rule of a ClusterNetworkPolicy may deny it`, isUnsure, mayDeny: true }]
       : [];
+  if (isSubnetDefault(policies[0])) return [{ at, cause: closedBySubnet(policies[0]), isUnsure }];
   const names = policies.join(', ');
   return [
     { at, cause: byRule ? `an ${at} rule of ${names} denies it` : `no ${at} rule of ${names} allows it`, isUnsure },

@@ -11,7 +11,7 @@ import { isInRanges, parseCidr, type Range } from '../../net/cidr.ts';
 import type { Direction } from '../../northbound/policy-view.ts';
 import { calledByApiServer, doorsOf, joinBlocks, servedBy } from '../../preview/doors.ts';
 import { addressIn, type Block, mentionsIn } from '../../preview/plan/reach-probes.ts';
-import { namespaceLabel, policyVerdict } from '../../preview/policy-verdict.ts';
+import { namespaceLabel, partyPodOf, policyVerdict } from '../../preview/policy-verdict.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
@@ -172,9 +172,9 @@ class Draft {
 
   /** Keeps open the doors of a pod that gets isolated. It opens none that policies close today. */
   #keepDoors({ end, facts }: Resident): void {
-    const { namespace, defaultDeny } = this.#options;
+    const { defaultDeny } = this.#options;
     if (!defaultDeny && ![...this.#policies.values()].some(({ selector }) => selects(selector, facts.labels))) return;
-    const to = { address: '', pod: { ...facts, namespace } };
+    const to = { address: '', pod: partyPodOf(this.#known.world, facts) };
     for (const { name, protocol, port, clients } of doorsOf(this.#known, facts, this.#called)) {
       const verdicts = clients.map((block) =>
         policyVerdict(this.#known.world, 'ingress', { from: { address: addressIn(block) ?? '' }, to, protocol, port }),

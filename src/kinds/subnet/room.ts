@@ -56,7 +56,8 @@ function advice(world: World<Inputs>, subnet: Inputs['Subnet'], usage: UsageFact
   const like = spec.default ? `default: true and priority: ${freeDefaultPriority(world)}` : 'the same selectors';
   const open =
     spec.isolation.mode === 'Private' ? ' (copy isolation, and list each in isolation.allowFrom of the other)' : '';
-  const second = `a second Subnet in Vpc ${spec.vpc} with ${like}${open}`;
+  const closed = spec.defaultIngress === 'Deny' ? ' and defaultIngress: Deny' : '';
+  const second = `a second Subnet in Vpc ${spec.vpc} with ${like}${closed}${open}`;
   const wider = doubled(spec.cidrs, usage);
   if (!wider || growthFinding(world, subnet, wider)) return `Create ${second}`;
   return `Widen spec.cidrs to ${JSON.stringify(wider)}, create ${second}`;

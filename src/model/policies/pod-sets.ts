@@ -20,7 +20,7 @@ export interface PodSetFacts {
   /** Of this namespace; absent: of those that `namespaceSelector` selects. */
   readonly namespace?: string;
   readonly namespaceSelector?: LabelSelector;
-  /** Absent only in a SecurityGroup that selects IPs. */
+  /** Absent only in a SecurityGroup that selects IPs, and in the set of a Subnet. */
   readonly podSelector?: LabelSelector;
   /** If present: only pods with a port of this name. Its numbers are told apart. */
   readonly port?: PortName;
@@ -30,6 +30,8 @@ export interface PodSetFacts {
   readonly interfaces?: readonly string[];
   /** Selects IPs by their own labels, in addition to the pods. */
   readonly ipSelector?: LabelSelector;
+  /** The Subnet with `defaultIngress: Deny` whose interfaces these are. Such a set has no other field. */
+  readonly subnet?: string;
 }
 
 /** Records that policies name a set which selects namespaces. */
@@ -52,18 +54,21 @@ export interface NamedPortFacts extends PortName {
 }
 
 /** The key of a set: a hash of its normalised selectors. */
-export function podSetKey({ namespace, namespaceSelector, podSelector = {}, port, group }: PodSetFacts): string {
-  const text = JSON.stringify(
-    group === undefined
-      ? [
-          namespace ?? null,
-          namespaceSelector ? canonical(namespaceSelector) : null,
-          canonical(podSelector),
-          port ? [port.protocol, port.name] : null,
-        ]
-      : ['SecurityGroup', namespace, group],
-  );
-  return createHash('sha256').update(text).digest('hex').slice(0, 32);
+export const podSetKey = (set: PodSetFacts): string =>
+  createHash('sha256')
+    .update(JSON.stringify(identityOf(set)))
+    .digest('hex')
+    .slice(0, 32);
+
+function identityOf({ namespace, namespaceSelector, podSelector = {}, port, group, subnet }: PodSetFacts): unknown {
+  if (subnet !== undefined) return ['Subnet', subnet];
+  if (group !== undefined) return ['SecurityGroup', namespace, group];
+  return [
+    namespace ?? null,
+    namespaceSelector ? canonical(namespaceSelector) : null,
+    canonical(podSelector),
+    port ? [port.protocol, port.name] : null,
+  ];
 }
 
 function canonical({ matchLabels = {}, matchExpressions = [] }: LabelSelector): unknown {

@@ -4,7 +4,9 @@ import { mostWrong, nearest } from '../../api/nearest.ts';
 import { hasTrait, isEndedByPerson } from '../../api/reason-lookup.ts';
 import { nameOf, ownKind } from '../../manifests/complete.ts';
 import type { ManifestDocument, ManifestObject } from '../../manifests/documents.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { ObjectId } from '../../model/verdict.ts';
+import { servingNamespace } from '../../topology/addressing/subnet-selection.ts';
 import type { Simulation } from '../simulation.ts';
 import { unknownSurroundings } from '../surroundings.ts';
 import type { LintFinding } from './field-findings.ts';
@@ -39,8 +41,17 @@ export function conditionFindings(
   const [refersTo] = refs;
   const missing = code === 'RefNotFound' ? refersTo : undefined;
   if (missing && (unsound.has(nameIn(missing)) || unknownSurroundings.has(missing))) return [];
+  // A Service without endpoints is in the Vpc whose Subnets serve its namespace, and other files may have these Subnets.
+  const namespace = code === 'ServiceOutOfReach' ? value : undefined;
+  const isUnplaced = namespace !== undefined && simulation.world.derive(servingNamespace, namespace).length === 0;
+  const hasSubnets = simulation.world.count(subnetsOfVpc, object.metadata.name) > 0;
+  if (isUnplaced && !(hasSubnets && present.some((each) => nameOf(each) === `Namespace/${namespace}`))) return [];
   const isDoubtful =
-    hasTrait(code, 'mayBeElsewhere') || hasTrait(code, 'withoutEffect') || refs.some((ref) => assumed.has(ref));
+    isUnplaced ||
+    (code === 'NextHopUnreachable' && !hasSubnets) ||
+    hasTrait(code, 'mayBeElsewhere') ||
+    hasTrait(code, 'withoutEffect') ||
+    refs.some((ref) => assumed.has(ref));
   const meant = missing && meantObject(missing, present);
   const message = meant === undefined ? condition.message : `${condition.message} These files have ${meant}.`;
   const field = fieldWith(object, [value, ...refs.map(nameIn)]);

@@ -9,6 +9,7 @@ import { tooLargeMessage } from '../../model/policies/policy-size.ts';
 import type { Role } from '../../model/role.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
+import { assumedServices, withServiceAddresses } from '../assumed-services.ts';
 import { type Simulation, simulate } from '../simulation.ts';
 import { surroundings } from '../surroundings.ts';
 import { policyFindings } from './cluster-policy-findings.ts';
@@ -97,8 +98,8 @@ function conflicts(
   role?: Role,
 ): Examination {
   const present = documents.map(({ object }) => object);
-  const around = surroundings(present, role);
-  const simulation = simulate([...present, ...around], undefined, tick);
+  const around = [...surroundings(present, role), ...assumedServices(present)];
+  const simulation = simulate(withServiceAddresses([...present, ...around]), undefined, tick);
   const step = paced(tick);
   const eachDocument = <T>(check: (document: ManifestDocument) => readonly T[]): readonly T[] =>
     documents.flatMap((document) => {

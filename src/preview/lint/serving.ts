@@ -2,6 +2,7 @@
 import type { LabelSelector, Subnet } from '../../api/index.ts';
 import { anyNode, complete, idOf, podsOf, sourceKind } from '../../manifests/complete.ts';
 import type { ManifestObject } from '../../manifests/documents.ts';
+import { isUnmanaged } from '../../model/addressing/unmanaged.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import type { World } from '../../store/store.ts';
@@ -30,12 +31,18 @@ export function servingFindings(simulation: Simulation, object: ManifestObject):
     : withoutAddress(simulation, object);
 }
 
-/** A Gateway whose selector matches none of the nodes that the files have. */
+const givenNodes = (world: World<Inputs>): readonly string[] => world.all('Node').filter((node) => node !== anyNode);
+
+/** Whether the files have nodes, and a Gateway's selector matches none of them. */
+export function selectsNoNode(world: World<Inputs>, gateway: string): boolean {
+  const selector = world.get('Gateway', gateway)?.spec.placement.nodeSelector;
+  const nodes = givenNodes(world);
+  return !!selector && nodes.length > 0 && !nodes.some((node) => selects(selector, world.get('Node', node)!.labels));
+}
+
 function withoutNode({ world }: Simulation, { metadata: { name } }: ManifestObject): readonly ServingFinding[] {
-  const selector = world.get('Gateway', name)?.spec.placement.nodeSelector;
-  const nodes = world.all('Node').filter((node) => node !== anyNode);
-  if (!selector || nodes.length === 0) return [];
-  if (nodes.some((node) => selects(selector, world.get('Node', node)?.labels ?? {}))) return [];
+  if (!selectsNoNode(world, name)) return [];
+  const nodes = givenNodes(world);
   const message = `selects none of the nodes ${nodes.slice(0, 3).join(', ')}${nodes.length > 3 ? ', …' : ''}, so nothing leaves through this Gateway. Change the selector, or label nodes.`;
   return [{ code: 'NoEligibleNode', field: 'spec.placement.nodeSelector', message }];
 }
@@ -43,7 +50,9 @@ function withoutNode({ world }: Simulation, { metadata: { name } }: ManifestObje
 /** A Subnet of which every address is excluded or in a pool. */
 function withoutRoom({ world }: Simulation, { metadata: { name } }: ManifestObject): readonly ServingFinding[] {
   const parts = world.derive(subnetNetwork, name)?.parts ?? [];
-  if (parts.length === 0 || parts.some(({ families }) => families.some((family) => capacity(family) > 0n))) return [];
+  const families = parts.flatMap((part) => part.families);
+  if (isUnmanaged(world.get('Subnet', name)) || parts.length === 0 || families.some((family) => capacity(family) > 0n))
+    return [];
   const message = 'has no address to give: all are excluded or reserved. Change spec.excludes.';
   return [{ code: 'SubnetExhausted', field: 'spec.excludes', message }];
 }

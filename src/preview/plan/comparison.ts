@@ -21,6 +21,8 @@ export type Action = 'create' | 'change' | 'delete';
 /** How manifests are applied. */
 export interface PlanOptions extends Manner {
   readonly tick?: Tick;
+  /** The manifests of the previous deployment. The objects that only they have are deleted, as by a tool that prunes. */
+  readonly previous?: readonly ManifestObject[];
 }
 
 /** A change that the API server refuses. The object stays as it is. */
@@ -56,7 +58,9 @@ export function compare(
     if (remove) cluster.remove(placed(manifest));
     else cluster.apply(placed(manifest));
   }
-  if (remove) withdraw(objects, [...cluster.actions.keys()], before, tick);
+  for (const manifest of dropped(options.previous ?? [], manifests)) cluster.remove(placed(manifest));
+  const deleted = [...cluster.actions].flatMap(([id, action]) => (action === 'delete' && objects.has(id) ? id : []));
+  if (deleted.length > 0) withdraw(objects, deleted, before, tick);
   releaseAddresses(objects);
   let after = simulate([...objects.values()], before, tick);
   if (movePods(objects, cluster.replaced, before, after)) after = simulate([...objects.values()], before, tick);
@@ -69,6 +73,15 @@ export function compare(
     refused,
     notes,
   };
+}
+
+/** The objects of earlier manifests that later ones lack. */
+export function dropped(
+  earlier: readonly ManifestObject[],
+  later: readonly ManifestObject[],
+): readonly ManifestObject[] {
+  const kept = new Set(later.filter(knownKind).map(nameOf));
+  return earlier.filter((object) => knownKind(object) && !kept.has(nameOf(object)));
 }
 
 /** A Service gets an IP, and then that IP's address. */

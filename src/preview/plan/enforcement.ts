@@ -13,7 +13,7 @@ import { wideRules } from '../../topology/policies/wide-ranges.ts';
 import { placeOfPod } from '../../topology/services/node-doors.ts';
 import { admits, type Door, doorsOf, hidesClients, type Known } from '../doors.ts';
 import { policiesSelecting } from '../policy-verdict.ts';
-import type { Effect } from './feature.ts';
+import { type Effect, expose } from './feature.ts';
 
 /** What changes for one pod, by its key. */
 export function enforcementChanges(before: Known, after: Known, key: string): readonly Effect[] {
@@ -26,7 +26,7 @@ export function enforcementChanges(before: Known, after: Known, key: string): re
   const doors = isProtected(world, key) ? doorsOf(after, pod, new Set()) : [];
   const names = [...new Set(doors.flatMap(({ atNodes }) => atNodes?.name ?? []))];
   if (!hasStrictDoors(world, vpc))
-    return names.map((name) => ({ effect: `accept every client that their node hides at ${name}`, loss: false }));
+    return names.map((name) => expose(`accept every client that their node hides at ${name}`));
   const limited = world.derive(setsOfPod, key).filter(({ set }) => limits(world, set, 'egress'));
   const effects = [
     ...doors.flatMap((door) => lostClients(after, pod, vpc, door)),
@@ -60,10 +60,8 @@ export function rangeModeChanges(before: Known, { world }: Known, key: string): 
     world.derive(wideRules, kind, name, vpc).map(({ field, denies, legacyMatches }) => {
       const matches = legacyMatches === (mode === 'Legacy');
       const nodes = `nodes whose own addresses are ${legacyMatches ? 'outside' : 'in'} its ranges`;
-      return {
-        effect: `${field} of ${kind} ${name} ${matches ? 'now' : 'no longer'} matches ${nodes}`,
-        loss: matches === denies,
-      };
+      const effect = `${field} of ${kind} ${name} ${matches ? 'now' : 'no longer'} matches ${nodes}`;
+      return denies && !matches ? expose(effect) : { effect, loss: matches === denies };
     }),
   );
 }

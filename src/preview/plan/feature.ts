@@ -7,14 +7,19 @@ import type { Action } from './comparison.ts';
 export interface Effect {
   /** A sentence without a subject, such as `can no longer reach 10.2.0.0/16`. */
   readonly effect: string;
-  /** Whether something that works now stops working. */
+  /** Whether something that works now stops working, or a protection ends. The text marks such an effect as a warning. */
   readonly loss: boolean;
+  /** The loss is that of a protection. */
+  readonly lostProtection?: true;
   /** The ranges that the pods reach or no longer reach, if that is the effect. */
   readonly ranges?: readonly string[];
 }
 
 /** An effect by which something that works now stops working. */
 export const lose = (effect: string): Effect => ({ effect, loss: true });
+
+/** An effect by which a protection ends. */
+export const expose = (effect: string): Effect => ({ effect, loss: true, lostProtection: true });
 
 /** Any other effect. */
 export const gain = (effect: string): Effect => ({ effect, loss: false });

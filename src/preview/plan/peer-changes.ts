@@ -6,7 +6,7 @@ import { clusterPeerSet, groupNamed, type PodSetFacts, peerSet, podSetKey } from
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { setsOfPod } from '../../topology/policies/pod-set-members.ts';
-import type { Effect } from './feature.ts';
+import { type Effect, expose } from './feature.ts';
 
 /** A rule with pods as peers. */
 interface Naming {
@@ -76,10 +76,10 @@ export function peerChanges(before: World<Inputs>, after: World<Inputs>, pod: st
     return changed
       .flatMap((set) => earlier.get(set)!)
       .filter(({ id }) => lasting.has(id) && !kept.has(id))
-      .map(({ text, action, direction }) => ({
-        effect: `are ${isNew ? 'now' : 'no longer'} ${verbs[action][direction]} ${text}`,
-        loss: action === 'Pass' || isNew === (action === 'Deny'),
-      }));
+      .map(({ text, action, direction }) => {
+        const effect = `are ${isNew ? 'now' : 'no longer'} ${verbs[action][direction]} ${text}`;
+        return action === 'Deny' && !isNew ? expose(effect) : { effect, loss: action !== 'Accept' || !isNew };
+      });
   };
   const effects = [...only(was, is, false), ...only(is, was, true)];
   return [...new Map(effects.map((each) => [each.effect, each])).values()];

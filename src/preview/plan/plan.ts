@@ -13,6 +13,7 @@ import { type Action, type Comparison, compare, type PlanOptions, ready } from '
 import { type Change, type Effect, gain, lose, onInterface, type Section } from './feature.ts';
 import { type FeatureFields, planFeatures } from './features/index.ts';
 import { firstInterfaces } from './interface-changes.ts';
+import { dependsOnUnknownNodes } from './node-reports.ts';
 
 export { type Action, compare, type PlanOptions };
 
@@ -97,7 +98,8 @@ function objectChanges(
     const action = actions.get(id);
     const was = ready(before, id);
     const is = ready(after, id);
-    const broke = is?.status === 'False' && (was?.status !== 'False' || was.reason !== is.reason);
+    const isNew = is?.status === 'False' && (was?.status !== 'False' || was.reason !== is.reason);
+    const broke = isNew && !dependsOnUnknownNodes(after, id, is.reason);
     const mended = is?.status === 'True' && was?.status === 'False';
     if (action === undefined && !broke && !mended) continue;
     changes.push({

@@ -6,8 +6,8 @@ import type { PolicyPeer } from '../../model/kubernetes/kubernetes.ts';
 import type { PolicyRule } from '../../model/kubernetes/network-policy-facts.ts';
 import type { World } from '../../store/store.ts';
 import type { PodNetwork } from '../pod-network.ts';
-import { portText } from '../words.ts';
-import type { Effect } from './feature.ts';
+import { isSubnetDefault, portText } from '../words.ts';
+import { type Effect, expose } from './feature.ts';
 
 type Direction = 'ingress' | 'egress';
 
@@ -24,7 +24,7 @@ export function ruleChanges(
       ...clusterPolicies[direction].map(({ name }) => `ClusterNetworkPolicy ${name}`),
     ]);
     return later!
-      .filter((name) => earlier!.includes(name))
+      .filter((name) => earlier!.includes(name) && !isSubnetDefault(name))
       .flatMap((name) => changesOf(before, after, name, direction));
   });
   const limits = is.limits.filter((name) => {
@@ -32,6 +32,30 @@ export function ruleChanges(
     return was.limits.includes(name) && !isDeepStrictEqual(old, next);
   });
   return [...directed, ...limits.map((name) => ({ effect: `get other limits from QoSPolicy ${name}`, loss: false }))];
+}
+
+/** A rule for every peer and port undoes all other policies of a pod, although they still select it. */
+export function openingPolicies(
+  before: World<Inputs>,
+  after: World<Inputs>,
+  was: PodNetwork,
+  is: PodNetwork,
+): readonly Effect[] {
+  return (['ingress', 'egress'] as const).flatMap((direction) => {
+    const opening = (world: World<Inputs>, { policies }: PodNetwork): string | undefined =>
+      policies[direction].find((policy) => allowsAll(world, policy, direction));
+    const wasLimited = was.policies[direction].length > 0 && opening(before, was) === undefined;
+    const policy = wasLimited ? opening(after, is) : undefined;
+    const verb = direction === 'ingress' ? 'accept' : 'open';
+    return policy === undefined ? [] : expose(`${verb} every connection: ${policy} has a rule for all peers and ports`);
+  });
+}
+
+function allowsAll(world: World<Inputs>, policy: string, direction: Direction): boolean {
+  const [kind, key = ''] = policy.split(' ');
+  if (kind === 'Subnet') return false;
+  const rules = (kind === 'SecurityGroup' ? world.get(kind, key)?.spec : world.get('NetworkPolicy', key))?.[direction];
+  return rules?.some(({ peers = [], ports = [] }) => peers.length === 0 && ports.length === 0) === true;
 }
 
 /** @param policy its kind and key */

@@ -21,7 +21,7 @@ import { serviceRefusal } from '../services/role-refusal.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
 import { foreignMembers } from './foreign-members.ts';
-import { limits, setsOfPod } from './pod-set-members.ts';
+import { isolatedBy, limits, setsOfPod } from './pod-set-members.ts';
 import { serviceRange, serviceRangeMessage } from './service-ranges.ts';
 import { wideRangeWarning } from './wide-ranges.ts';
 
@@ -38,7 +38,8 @@ export const isExposed = (world: World<Inputs>, service: Inputs['Service']): boo
 
 /** Whether a policy limits who reaches a pod, by its key. */
 export const isProtected = (world: World<Inputs>, pod: string): boolean =>
-  world.derive(setsOfPod, pod).some(({ set }) => limits(world, set, 'ingress'));
+  world.derive(setsOfPod, pod).some(({ set }) => limits(world, set, 'ingress')) ||
+  isolatedBy(world, pod, 'ingress').length > 0;
 
 const hasOpenDoors = (world: World<Inputs>, vpc: string): boolean =>
   world.derive(hasNodePorts, vpc) && !hasStrictDoors(world, vpc);

@@ -102,7 +102,7 @@ function peeringOf(one: Meta, other: Meta): ClaimPart {
 
 function subnetSpec(setting: Setting, entry: VpcClaimSubnet): object {
   const { meta, granted, offer, hasGateway } = setting;
-  const { podSelector, priority, egress } = entry;
+  const { podSelector, priority, egress, defaultIngress } = entry;
   const { cidrs, gateways } = granted.ranges.find(({ name }) => name === entry.name)!;
   const namespaceSelector = { matchLabels: { [namespaceNameLabel]: meta.namespace } };
   const allowFrom = allowedInto(setting, entry);
@@ -118,6 +118,7 @@ function subnetSpec(setting: Setting, entry: VpcClaimSubnet): object {
     ...(egress === 'None' && { egress: { mode: 'None' } }),
     ...(egress === 'Nodes' && offer.grants?.nodeEgress && { egress: { mode: 'Distributed' } }),
     ...(egress === 'Gateway' && hasGateway && { egress: { mode: 'Centralized', gateways: [partName(meta)] } }),
+    ...(defaultIngress && { defaultIngress }),
     ...(allowFrom && { isolation: { mode: 'Private', allowFrom } }),
   };
 }

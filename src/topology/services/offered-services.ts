@@ -61,6 +61,8 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, field: S
     return {
       reason: 'ServiceOutOfReach',
       refs: [`Service/${key}`],
+      // Without endpoints, the namespace is at fault.
+      ...(others.length === 0 && { value: service.meta.namespace }),
       message: `Service ${key} (${field}) ${where}. Run all its pods in Vpc ${vpc}, or remove the entry.`,
     };
   },

@@ -132,7 +132,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
     {
       subnets: [
         { name: 'web', podSelector: selector, priority: 1, prefixLength: 23, egress: 'Gateway' },
-        { name: 'db', cidrs: ['172.16.0.0/24'], allowFrom: ['web'] },
+        { name: 'db', cidrs: ['172.16.0.0/24'], allowFrom: ['web'], defaultIngress: 'Deny' },
       ],
       routes: [{ name: 'office', destination: '192.168.7.0/24', nextHops: ['172.16.0.9'] }],
       peers,
@@ -207,6 +207,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
         snatAddresses: ['192.0.2.9'],
         snatExceptions: ['10.0.0.0/8'],
       },
+      defaultIngress: 'Deny',
       isolation: {
         mode: 'Private',
         allowFrom: [{ subnet: 'db' }, { cidr: '10.9.0.0/16', ports: [{ protocol: 'TCP', port: 80, endPort: 81 }] }],

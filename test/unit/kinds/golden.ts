@@ -148,6 +148,7 @@ export function meaning(file: string, kind: string): string {
 function podsOf(set: Inputs['PodSet'] | undefined): string {
   const port = set?.port ? ` with ${set.port.protocol}/${set.port.name}` : '';
   if (set?.group !== undefined) return `members of SecurityGroup ${set.namespace}/${set.group}`;
+  if (set?.subnet !== undefined) return `interfaces of Subnet ${set.subnet}`;
   const where = set?.namespace ?? JSON.stringify(set?.namespaceSelector);
   return `pods ${JSON.stringify(set?.podSelector)}${port} of ${where}`;
 }

@@ -120,7 +120,7 @@ describe('a plan against files', () => {
       assert.equal(planOf(deployment(), database), '');
       assert.match(
         planOf(policy('podSelector: {}, ingress: [{}]')),
-        /^change NetworkPolicy\/default\/a\n2 gain: accept connections from anywhere on every port by NetworkPolicy default\/a\nACL/,
+        /^change NetworkPolicy\/default\/a\n2 lose: accept every connection: .*\n2 gain: accept connections from anywhere on every port by NetworkPolicy default\/a\nACL/,
       );
       assert.match(
         planOf(policy('podSelector: {}')),
@@ -144,7 +144,7 @@ describe('a plan against files', () => {
     const labelled = deployment('app: web, tier: back');
     assert.match(
       planned([labelled, selecting], [deployment()]),
-      /^change Deployment.*2 gain: accept every connection/s,
+      /^change Deployment.*2 lose: accept every connection/s,
     );
     assert.match(planned([deployment()], [deployment('app: web', 1)]), /\ndelete Pod\/default\/web-1\n.*-1$/s);
     const back = ours(

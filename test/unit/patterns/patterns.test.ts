@@ -42,6 +42,7 @@ describe('a Network', () => {
       cidrs: ['10.20.132.0/24'],
       namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'shop' } },
       podSelector: { matchLabels: { tier: 'db' } },
+      defaultIngress: 'Deny',
       retain: 'StatefulSetsAndVirtualMachines',
       egress: { mode: 'None' },
     });

@@ -45,7 +45,9 @@ describe('ports in isolation.allowFrom', () => {
 
   it('are planned as a loss only if a port closes', () => {
     const [narrow, wide] = [tcp('subnet: default', 80, 81), tcp('subnet: default', 80, 90)];
-    assert.deepEqual(plannedEffects(base(), db(narrow)), ['+ can reach 10.1.0.0/24 (only TCP 80-81)']);
+    assert.deepEqual(plannedEffects(base(), db(narrow)), [
+      '+ can reach 10.1.0.0/24 (only TCP 80-81) where policies allow it',
+    ]);
     assert.deepEqual(plannedEffects(base(narrow), db(wide)), [
       '+ can reach more ports of 10.1.0.0/24 (only TCP 80-90)',
     ]);

@@ -111,7 +111,7 @@ describe('a Subnet that grows', () => {
     const { pods: changes } = plan([...objects.values()], [sketch(web('10.1.0.0/23'))]);
     assert.deepEqual(
       changes.map(({ effect }) => effect),
-      ['can reach 10.1.0.0/23'],
+      ['can reach 10.1.0.0/23 where policies allow it'],
     );
   });
 

@@ -86,7 +86,8 @@ describe('a range that contains the join network', () => {
         const gain = wanted[1].length - wanted[0].length;
         assert.deepEqual([legacy, exact].map(isWarned), [gain !== 0, false]);
         const planned = rangeModeChanges(legacy.now, exact.now, 'a/p').map(({ loss }) => loss);
-        assert.deepEqual(planned, gain === 0 ? [] : [gain < 0]);
+        // A Deny rule that matches fewer nodes is a lost protection.
+        assert.deepEqual(planned, gain === 0 ? [] : [gain < 0 || policy.includes('Deny')]);
       });
   }
 

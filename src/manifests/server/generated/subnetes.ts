@@ -305,6 +305,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           snatExceptions: { type: 'array', items: { type: 'string' }, keys: [] },
         },
       },
+      defaultIngress: { type: 'string', enum: ['Allow', 'Deny'] },
       isolation: {
         type: 'object',
         properties: {
@@ -533,6 +534,7 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
             prefixLength: { type: 'integer' },
             cidrs: { type: 'array', items: { type: 'string' } },
             egress: { type: 'string', enum: ['Gateway', 'Nodes', 'None'] },
+            defaultIngress: { type: 'string', enum: ['Allow', 'Deny'] },
             allowFrom: { type: 'array', items: { type: 'string' } },
           },
         },

@@ -4,17 +4,18 @@ import { familyName } from '../../../net/address.ts';
 import { isWithin } from '../../../net/cidr.ts';
 import { closedPorts, type OpenPorts } from '../../../topology/policies/subnet-isolation.ts';
 import { type ReachedRanges, reachedText } from '../../reached-ranges.ts';
-import { type Effect, gain, lose, type PlanFeature, without } from '../feature.ts';
+import { type Effect, expose, gain, lose, type PlanFeature, without } from '../feature.ts';
 
 export const addressingPlan: PlanFeature = {
   *networkEffects(was, is) {
     // A range that has grown is still reached.
     const lost = without(was.reaches, is.reaches).filter((text) => !is.reaches.some((wider) => isWithin(text, wider)));
     const found = without(is.reaches, was.reaches);
-    if (was.subnet !== is.subnet) yield gain(`move to Subnet ${is.subnet} of Vpc ${is.vpc}`);
+    if (was.subnet !== is.subnet)
+      yield (was.vpc === is.vpc ? gain : expose)(`move to Subnet ${is.subnet} of Vpc ${is.vpc}`);
     if (lost.length > 0) yield { ...lose(`can no longer reach ${lost.join(', ')}`), ranges: lost };
-    if (found.length > 0)
-      yield { ...gain(`can reach ${found.map((range) => reachedText(is, range)).join(', ')}`), ranges: found };
+    const texts = found.map((range) => reachedText(is, range));
+    if (found.length > 0) yield { ...gain(`can reach ${texts.join(', ')} where policies allow it`), ranges: found };
     if (was.reachedPorts || is.reachedPorts) yield* portEffects(was, is);
     if (is.missingFamily && !was.missingFamily)
       yield gain(`get an ${familyName(is.missingFamily)} address of Subnet ${is.subnet} when they are recreated`);

@@ -13,6 +13,7 @@ import { mirrorsPlan } from './mirrors.ts';
 import { namesPlan } from './names.ts';
 import { enforcementPlan, rulesPlan, selectionPlan } from './policies.ts';
 import { privateCloudPlan } from './private-cloud.ts';
+import { protectionsPlan } from './protections.ts';
 import { qosPlan } from './qos.ts';
 import { selfServicePlan } from './self-service.ts';
 import { servicesPlan } from './services.ts';
@@ -39,6 +40,7 @@ const features = [
   enforcementPlan,
   bgpPlan,
   besidePlan,
+  protectionsPlan,
 ] as const;
 
 /** All features, in the order of their sentences. */

@@ -2,10 +2,11 @@
 
 import { equal } from '../../../store/equal.ts';
 import type { ClusterPolicy, PodNetwork } from '../../pod-network.ts';
+import { isSubnetDefault } from '../../words.ts';
 import { enforcementChanges, rangeModeChanges } from '../enforcement.ts';
-import { type Effect, gain, lose, type PlanFeature, without } from '../feature.ts';
+import { type Effect, expose, gain, lose, type PlanFeature, without } from '../feature.ts';
 import { peerChanges } from '../peer-changes.ts';
-import { ruleChanges } from '../rule-changes.ts';
+import { openingPolicies, ruleChanges } from '../rule-changes.ts';
 
 /** Policies that begin or cease to select a pod. */
 export const selectionPlan: PlanFeature = {
@@ -16,6 +17,7 @@ export const selectionPlan: PlanFeature = {
 export const rulesPlan: PlanFeature = {
   networkEffects: (was, is, { before, after }, pod) => [
     ...ruleChanges(before.world, after.world, was, is),
+    ...openingPolicies(before.world, after.world, was, is),
     ...peerChanges(before.world, after.world, pod),
   ],
 };
@@ -36,17 +38,22 @@ export function* isolationEffects(
   const isAlike = [was, is].every(({ policies }) => equal(policies.ingress, policies.egress));
   for (const direction of isAlike ? (['ingress'] as const) : (['ingress', 'egress'] as const)) {
     const verb = isAlike ? 'accept and open' : direction === 'ingress' ? 'accept' : 'open';
-    const added = without(is.policies[direction], was.policies[direction]);
-    const removed = without(was.policies[direction], is.policies[direction]);
-    const closed = was.policies[direction].length === 0;
+    const [earlier, later] = [was.policies[direction], is.policies[direction]];
+    const [added, removed] = [without(later, earlier), without(earlier, later)];
+    const names = added.join(', ');
+    if (isSubnetDefault(later[0])) {
+      if (!isSubnetDefault(earlier[0]))
+        yield lose(`accept no connection: no policy selects them, and ${later[0]} has defaultIngress: Deny`);
+      continue;
+    }
     if (added.length > 0)
-      yield closed
-        ? lose(`${verb} only connections that ${added.join(', ')} allows`)
-        : gain(`${verb} also connections that ${added.join(', ')} allows`);
-    if (removed.length > 0)
-      yield is.policies[direction].length === 0
-        ? gain(`${verb} every connection: no policy selects them any more`)
-        : lose(`no longer ${verb} what ${removed.join(', ')} allowed`);
+      yield earlier.length === 0
+        ? lose(`${verb} only connections that ${names} allows`)
+        : gain(`${verb} ${isSubnetDefault(earlier[0]) ? 'the' : 'also'} connections that ${names} allows`);
+    if (removed.length > 0 && later.length === 0)
+      yield expose(`${verb} every connection: no policy selects them any more`);
+    else if (removed.length > 0 && !isSubnetDefault(earlier[0]))
+      yield lose(`no longer ${verb} what ${removed.join(', ')} allowed`);
   }
 }
 
@@ -68,7 +75,9 @@ function clusterPolicyEffects(was: PodNetwork, is: PodNetwork): readonly Effect[
       ),
       ...changed(before, after)
         .filter(({ name }) => !after.some((each) => each.name === name))
-        .map(({ name }) => gain(`${verb} connections without regard to ClusterNetworkPolicy ${name}`)),
+        .map(({ name, denies }) =>
+          (denies ? expose : lose)(`${verb} connections without regard to ClusterNetworkPolicy ${name}`),
+        ),
     ];
   });
 }

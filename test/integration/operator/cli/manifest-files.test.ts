@@ -1,6 +1,6 @@
 // Manifests as commands read them: a manifest that cannot be applied is refused with its location, before anything is planned or shown.
 import assert from 'node:assert/strict';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readObjects, versionOf } from '../../../../operator/cli/manifests/manifest-files.ts';
@@ -49,6 +49,36 @@ describe('manifest files', function () {
     await write('b.yaml', `# two\n${policy}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: a}}\n`);
     assert.match(await run('lint', folder), /^0 .*subnetes migrate.*1 object checked, 1 skipped: 0 errors, 1 warning/s);
     assert.match(await run('plan', folder, '--against', folder), /^0 .*does not enforce.*skipped 1 of 2 objects/s);
+  });
+
+  it('are read beside a Helm chart and the files of other tools, unless they are broken', async () => {
+    await mkdir(join(folder, 'chart/templates'), { recursive: true });
+    await write('a.yaml', subnet('[10.2.0.0/24]'));
+    await write('chart/Chart.yaml', '{apiVersion: v2, name: db, version: 1.0.0}');
+    await write('chart/values.yaml', 'replicas: 1');
+    await write('chart/templates/subnet.yaml', subnet('["{{ .Values.cidr }}"]'));
+    await write('playbook.yml', '- hosts: all');
+    await write('k3d.yaml', '{apiVersion: k3d.io/v1alpha5, kind: Simple, servers: 1}');
+    const { code, stderr } = await runSubnetes(join(folder, 'none'), ['lint', folder]);
+    assert.match(`${code} ${stderr}`, /^0 .*templates of \S+chart: .*skipped \S+k3d\.yaml, \S+playbook\.yml/s);
+    await assert.rejects(readObjects([folder, join(folder, 'playbook.yml')]), /playbook\.yml:1/);
+    await write('b.yaml', subnet('[10.3.0.0/24]').replace('metadata', 'metdata'));
+    await assert.rejects(readObjects([folder]), /b\.yaml:1/);
+  });
+
+  it('are pruned by plan only on request', async () => {
+    const vpc = '{apiVersion: subnetes.io/v1alpha1, kind: Vpc, metadata: {name: shop}}\n';
+    await write('old.yaml', `${vpc}---\n${subnet('[10.2.0.0/24]')}`);
+    await write('new.yaml', vpc);
+    const [old, next] = [join(folder, 'old.yaml'), join(folder, 'new.yaml')];
+    const plan = async (...flags: readonly string[]) => {
+      const { code, stdout, stderr } = await runSubnetes(join(folder, 'none'), ['plan', next, ...flags]);
+      return `${code} ${stderr}${stdout}`;
+    };
+    assert.match(await plan('--against', old), /^0 .*have Subnet\/web.*--prune.*Nothing changes/s);
+    assert.match(await plan('--against', old, '--prune'), /^2 .*- Subnet\/web/s);
+    assert.match(await plan('--against', old, '--prune', old), /^2 .*- Subnet\/web/s);
+    assert.match(await plan('--prune'), /^1 .*--prune OLD/s);
   });
 
   it('pass lint --strict with a note', async () => {

@@ -1,0 +1,58 @@
+/** Finds the YAML and JSON files of a folder that are no manifests: Helm charts, other templates, and the settings of other tools. */
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { knownKinds } from '../../../src/manifests/server/kinds.ts';
+import { some } from '../../../src/preview/words.ts';
+import { progress } from '../report.ts';
+import { isWithin } from './folders.ts';
+import type { NamedManifest } from './inputs.ts';
+
+/** The outermost Helm chart within one of the folders that a file belongs to. */
+function chartOf(file: string, folders: readonly string[]): string | undefined {
+  let chart: string | undefined;
+  for (let folder = dirname(file); folders.some((each) => isWithin(folder, each)); folder = dirname(folder)) {
+    if (existsSync(join(folder, 'Chart.yaml'))) chart = folder;
+    if (folder === dirname(folder)) break;
+  }
+  return chart;
+}
+
+/** A broken manifest must stay an error, so a file counts as one if it has a trace of a manifest. */
+const looksLikeManifest = (text: string): boolean =>
+  /\bmetadata["']?\s*:/.test(text) ||
+  [...text.matchAll(/\bkind["']?\s*:\s*["']?(\w+)/g)].some(([, kind]) => knownKinds.has(kind!));
+
+/**
+ * The manifests, in which such files have neither objects nor mistakes. They keep their text, because `migrate` looks at the values of charts.
+ * A file that the user has named is never skipped, and neither are files that are all there is.
+ */
+export function withoutForeignFiles(
+  manifests: readonly NamedManifest[],
+  paths: readonly string[],
+  folders: readonly string[],
+): readonly NamedManifest[] {
+  const named = new Set(paths.map((path) => resolve(path)));
+  const isForeign = ({ file, text, isBuilt, documents, unreadable }: NamedManifest): boolean => {
+    if (isBuilt || file === '-' || named.has(resolve(file))) return false;
+    const isTemplate = text.includes('{{');
+    if (chartOf(file, folders) !== undefined)
+      return unreadable.length > 0 || (isTemplate && /[\\/]templates[\\/]/.test(file));
+    return documents.length === 0 && unreadable.length > 0 && (isTemplate || !looksLikeManifest(text));
+  };
+  const foreign = new Set(manifests.filter(isForeign));
+  if (foreign.size === 0 || manifests.every((each) => foreign.has(each) || each.documents.length === 0))
+    return manifests;
+  const files = [...foreign].map(({ file }) => file);
+  const charts = [...new Set(files.flatMap((file) => chartOf(file, folders) ?? []))];
+  const others = files.filter((file) => chartOf(file, folders) === undefined);
+  if (charts.length > 0)
+    progress(
+      'warning',
+      `skipped the templates of ${some(charts)}: to read a Helm chart, pipe helm template CHART into this command`,
+    );
+  if (others.length > 0)
+    progress('warning', `skipped ${some(others)}: templates and files of other tools are read only if you name them`);
+  return manifests.map((each) =>
+    foreign.has(each) ? { ...each, documents: [], unreadable: [], ignored: [], others: 0 } : each,
+  );
+}

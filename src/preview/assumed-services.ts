@@ -1,0 +1,74 @@
+/** What a simulation of files needs to know about Services, and only a cluster has: their ClusterIPs, and the cluster's own Services. */
+import { defaultName, type ServiceName, type VpcSpec } from '../api/index.ts';
+import { complete, nameOf, ownKind, placed, sourceKind } from '../manifests/complete.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { ServiceAddresses } from '../manifests/server/service-addresses.ts';
+import { isInRanges, parseCidr } from '../net/cidr.ts';
+
+/** For a cluster whose Service ranges are not known. No Subnet has these ranges (RFC 6890, RFC 6666), so the addresses conflict with nothing. */
+const placeholderRanges = ['0.128.0.0/9', '100::/64'];
+
+/** Whether an address only stands in for a ClusterIP, so that its family means nothing. */
+export const isPlaceholder = (address: string): boolean =>
+  isInRanges(
+    placeholderRanges.map((text) => parseCidr(text)!),
+    address,
+  );
+
+/** The ids of the Services that every cluster has. */
+export const usualServices: ReadonlySet<string> = new Set([
+  'Service/kube-system/kube-dns',
+  'Service/default/kubernetes',
+]);
+
+/** The objects, with a ClusterIP and node ports in each Service that leaves them to the API server. */
+export function withServiceAddresses(objects: readonly ManifestObject[]): readonly ManifestObject[] {
+  const addresses = allocationsOf(objects);
+  return objects.map((object) =>
+    sourceKind(object) === 'Service' && object.metadata.uid === undefined
+      ? addresses.allocated(complete(object))
+      : object,
+  );
+}
+
+function allocationsOf(objects: readonly ManifestObject[]): ServiceAddresses {
+  const config = objects.find((each) => ownKind(each) === 'NetworkConfig' && each.metadata.name === defaultName);
+  const ranges = (config?.spec?.serviceCidrs ?? []) as readonly string[];
+  const addresses = new ServiceAddresses(ranges.length > 0 ? ranges : placeholderRanges);
+  for (const object of objects) if (sourceKind(object) === 'Service') addresses.hold(placed(object));
+  return addresses;
+}
+
+/**
+ * Stand-ins for the Services that Vpcs and VpcClaims list, that the objects lack, and that the cluster has. A Vpc reports only its first
+ * mistake, so a missing Service would hide the others.
+ * @param existing the ids of further Services of the cluster
+ */
+export function assumedServices(
+  objects: readonly ManifestObject[],
+  existing: ReadonlySet<string> = new Set(),
+): readonly ManifestObject[] {
+  const present = new Set(objects.filter((each) => sourceKind(each) === 'Service').map(nameOf));
+  const addresses = allocationsOf(objects);
+  const found = new Map<string, ManifestObject>();
+  for (const field of ['exposedServices', 'sharedServices', 'servicesForNodes', 'clusterServices'] as const)
+    for (const { namespace, name } of objects.flatMap((object) => listedIn(object, field))) {
+      const id = `Service/${namespace}/${name}`;
+      if (present.has(id) || found.has(id) || !(usualServices.has(id) || existing.has(id))) continue;
+      const spec = { type: field === 'exposedServices' ? 'NodePort' : 'ClusterIP', ports: [] };
+      found.set(id, addresses.allocated({ apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec }));
+    }
+  return [...found.values()];
+}
+
+type ServiceField = keyof VpcSpec & ('exposedServices' | 'sharedServices' | 'servicesForNodes' | 'clusterServices');
+
+/** The Services in one list of a Vpc, VpcClaim or VpcClass. */
+export function listedIn(object: ManifestObject, field: ServiceField): readonly ServiceName[] {
+  const kind = ownKind(object);
+  const list = object.spec?.[field];
+  if (!Array.isArray(list)) return [];
+  if (kind === 'Vpc' || kind === 'VpcClass') return list as readonly ServiceName[];
+  const { namespace = 'default' } = object.metadata;
+  return kind === 'VpcClaim' ? list.map((name: string) => ({ namespace, name })) : [];
+}

@@ -1,0 +1,81 @@
+// A plan marks each lost protection as a warning, also one that a pruning tool removes.
+import assert from 'node:assert/strict';
+import { plan, sectionsOf } from '../../../src/preview/plan/plan.ts';
+import { asCluster } from '../../../src/preview/surroundings.ts';
+import { deployment, objects, policy } from '../../support/flows/samples.ts';
+
+const own = (kind: string, name: string, spec: string) =>
+  `{apiVersion: subnetes.io/v1alpha1, kind: ${kind}, metadata: {name: ${name}}, spec: {${spec}}}`;
+const subnet = (spec: string) => own('Subnet', 'web', `vpc: default, cidrs: [10.2.0.0/24], ${spec}`);
+const namespace = (labels: string) => `{apiVersion: v1, kind: Namespace, metadata: {name: bank, labels: {${labels}}}}`;
+const balancer = (spec: string) =>
+  `{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: {type: LoadBalancer, ports: [{port: 80}], ${spec}}}`;
+const wall = `{apiVersion: policy.networking.k8s.io/v1alpha2, kind: ClusterNetworkPolicy, metadata: {name: wall},
+  spec: {tier: Admin, priority: 1, subject: {namespaces: {}}, ingress: [{action: Deny, from: [{namespaces: {matchLabels: {zone: red}}}]}]}}`;
+const closed = policy('closed', 'podSelector: {matchLabels: {app: db}}');
+
+/** The lost protections of a deployment that prunes. */
+function lost(before: readonly string[], after: readonly string[]): readonly string[] {
+  const [previous, next] = [before, after].map((texts) => objects(deployment('db'), ...texts));
+  const planned = plan(asCluster(previous!), next!, false, { previous: previous! });
+  return [
+    ...planned.pods.filter(({ loss, lostProtection }) => loss && lostProtection).map(({ effect }) => effect),
+    ...sectionsOf(planned).flatMap(({ losses }) => losses),
+  ];
+}
+
+const cases: Record<string, [before: string[], after: string[], RegExp]> = {
+  'a policy that selects other pods': [[closed], [closed.replace('app: db', 'app: x')], /accept every connection/],
+  'a pruned policy': [[closed], [], /accept every connection/],
+  'a pruned egress policy': [[policy('out', 'podSelector: {}, policyTypes: [Egress]')], [], /open every connection/],
+  'a further policy that allows all': [
+    [closed],
+    [closed, policy('all', 'podSelector: {}, ingress: [{}]')],
+    /all peers and ports/,
+  ],
+  'a pruned ClusterNetworkPolicy': [[wall], [], /without regard to ClusterNetworkPolicy wall/],
+  'a Subnet that is no longer private': [
+    [subnet('isolation: {mode: Private}')],
+    [subnet('isolation: {mode: Open}')],
+    /no longer Private/,
+  ],
+  'a Subnet that is open by default': [[subnet('defaultIngress: Deny')], [subnet('')], /defaultIngress: Deny/],
+  'a route that no longer drops': [
+    [own('Vpc', 'a', 'staticRoutes: [{name: hole, destination: 10.9.0.0/16, blackhole: true}]')],
+    [own('Vpc', 'a', '')],
+    /route hole/,
+  ],
+  'a load balancer for everybody': [
+    [balancer('loadBalancerSourceRanges: [192.0.2.0/24]')],
+    [balancer('')],
+    /every client/,
+  ],
+  'a namespace that may use the default Subnet': [
+    [namespace('subnetes.io/default-subnet: never')],
+    [namespace('')],
+    /default Vpc/,
+  ],
+  'encryption that ends': [
+    [own('NetworkConfig', 'default', 'encryption: Enabled')],
+    [own('NetworkConfig', 'default', 'encryption: Disabled')],
+    /no longer encrypted/,
+  ],
+};
+
+describe('a plan', () => {
+  for (const [name, [before, after, message]] of Object.entries(cases))
+    it(`warns of ${name}, and not of the opposite`, () => {
+      assert.match(lost(before, after).join('\n'), message);
+      assert.deepEqual(lost(after, before), []);
+    });
+
+  it('prunes only what the previous manifests have', () => {
+    const previous = objects(closed);
+    const present = asCluster([...previous, ...objects(deployment('db'))]);
+    const changes = plan(present, objects(namespace('')), false, { previous }).objects;
+    assert.deepEqual(
+      changes.map(({ action, object }) => `${action} ${object}`),
+      ['create Namespace/bank', 'delete NetworkPolicy/shop/closed'],
+    );
+  });
+});
