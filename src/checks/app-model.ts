@@ -2,13 +2,12 @@
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { IPSpec, LabelSelector } from '../api/index.ts';
-import { ownKind } from '../manifests/complete.ts';
 import type { ManifestDocument, ManifestObject } from '../manifests/documents.ts';
-import { selects } from '../model/kubernetes/selector.ts';
+import { assumedServices } from '../preview/assumed-services.ts';
 import { fieldFindings, type LintFinding } from '../preview/lint/lint.ts';
-import { labelsFor } from '../preview/plan/reach-probes.ts';
-import { type AppObject, examplePod, namespaceOf, objectsOf, type Workload, workloadsOf } from './app-objects.ts';
+import { type AppObject, namespaceOf, objectsOf, type Workload, workloadsOf } from './app-objects.ts';
 import { assumedNetwork } from './assumed-network.ts';
+import { assumedPods } from './assumed-pods.ts';
 import { settingsOf } from './settings.ts';
 
 export interface AppModel {
@@ -53,7 +52,9 @@ export function modelOf(app: IConstruct): AppModel {
   }
   const known = { objects, workloads: workloadsOf(objects), tiers: tiersOf(app, objects) };
   const manifests = objects.map(({ object }) => object);
-  const assumed = [...assumedNetwork(manifests, settingsOf(app).existing), ...assumedPods(known)];
+  const { existing, offered } = settingsOf(app);
+  const services = assumedServices(manifests, new Set([...existing, ...offered]));
+  const assumed = [...assumedNetwork(manifests, existing), ...services, ...assumedPods(known)];
   return { ...known, refused, assumed };
 }
 
@@ -85,25 +86,3 @@ export const workloadNamed = (
       ? kind === 'Pod' && /^(.*)-\d+$/.exec(name)?.[1] === object.metadata.name
       : object.kind === kind && object.metadata.name === name,
   );
-
-/** A pod for each workload that the preview does not expand, each SecurityGroup without a workload, and each other target of a tier's IP. */
-function assumedPods({
-  objects,
-  workloads,
-  tiers,
-}: Pick<AppModel, 'objects' | 'workloads' | 'tiers'>): readonly ManifestObject[] {
-  const pods = [...workloads.values()].flat().flatMap((each) => (each.isPreviewed ? [] : each.pods));
-  for (const { object } of objects) {
-    const selector = ownKind(object) === 'SecurityGroup' ? (object.spec?.podSelector as LabelSelector) : undefined;
-    const namespace = namespaceOf(object);
-    if (selector && !workloads.get(namespace)?.some(({ labels }) => selects(selector, labels)))
-      pods.push(examplePod(namespace, `${object.metadata.name}.member`, labelsFor(selector)));
-  }
-  for (const { namespace, selector, addresses } of tiers) {
-    const names = new Set(addresses.flatMap(({ target }) => (target.kind === 'Pod' ? target.name : [])));
-    for (const { metadata } of workloads.get(namespace)?.flatMap((each) => each.pods) ?? [])
-      names.delete(metadata.name);
-    for (const name of names) pods.push(examplePod(namespace, name, labelsFor(selector)));
-  }
-  return pods;
-}

@@ -60,6 +60,27 @@ export const examplePod = (namespace: string, name: string, labels: Workload['la
   spec: { containers: [{ name: 'main', image: 'example' }] },
 });
 
+/** The pod in which KubeVirt runs a virtual machine. Its owner ties it to the machine's IP objects. */
+export function machinePod(namespace: string, machine: string, labels: Workload['labels']): ManifestObject {
+  const pod = examplePod(namespace, `${machine}.virtualmachine`, labels);
+  const owner = {
+    apiVersion: 'kubevirt.io/v1',
+    kind: 'VirtualMachineInstance',
+    name: machine,
+    uid: `planned/${machine}`,
+  };
+  return { ...pod, metadata: { ...pod.metadata, ownerReferences: [{ ...owner, controller: true }] } };
+}
+
+/** The values of the fields with these names, at any depth. */
+export function valuesAt(value: unknown, fields: readonly string[]): readonly unknown[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, each]) => [
+    ...(fields.includes(key) && each !== null ? [each] : []),
+    ...valuesAt(each, fields),
+  ]);
+}
+
 type PodTemplate = NonNullable<ReturnType<typeof templateOf>>;
 
 /** The template of a workload's pods, also of a CronJob or a VirtualMachine. A Pod is its own template. */
@@ -68,6 +89,14 @@ export function podTemplateOf(object: ManifestObject): PodTemplate | undefined {
   if (sourceKind(object) === 'VirtualMachine') return object.spec?.template as PodTemplate | undefined;
   if (object.kind !== 'CronJob' || groupOf(object) !== 'batch') return templateOf(object);
   return (object.spec?.jobTemplate as ManifestObject | undefined)?.spec?.template as PodTemplate | undefined;
+}
+
+function standInFor(workload: ManifestObject, { metadata, spec }: PodTemplate): ManifestObject {
+  const { name } = workload.metadata;
+  const [namespace, labels] = [namespaceOf(workload), metadata?.labels ?? {}];
+  if (sourceKind(workload) === 'VirtualMachine') return machinePod(namespace, name, labels);
+  // Rules and Services may name the ports of its containers.
+  return { ...examplePod(namespace, `${name}.${workload.kind.toLowerCase()}`, labels), ...(spec && { spec }) };
 }
 
 /** The workloads of each namespace, apart from those that use the node's network. */
@@ -81,8 +110,7 @@ export function workloadsOf(objects: readonly AppObject[]): ReadonlyMap<string, 
     const labels = template.metadata?.labels ?? {};
     const previewed = template === object ? [object] : podsOf(object);
     const isPreviewed = previewed.length > 0;
-    const name = `${object.metadata.name}.${object.kind.toLowerCase()}`;
-    const pods = isPreviewed ? previewed : [examplePod(namespace, name, labels)];
+    const pods = isPreviewed ? previewed : [standInFor(object, template)];
     getOrCreate(found, namespace, () => []).push({ ...entry, namespace, labels, pods, isPreviewed });
   }
   return found;

@@ -17,7 +17,7 @@ const assumedName = 'assumed';
 
 /** Parts of the ranges that are reserved for benchmarks (RFC 2544, RFC 5180) and for future use, which tenants hardly have. */
 const externalSupply: Readonly<Record<Family, string>> = { ipv4: '198.18.0.0/15', ipv6: '2001:2::/48' };
-const claimSupply = '244.0.0.0/8';
+export const claimSupply = '244.0.0.0/8';
 
 const resource = (kind: string, name: string, spec: NonNullable<ManifestObject['spec']>): ManifestObject => ({
   apiVersion,

@@ -1,7 +1,9 @@
-/** Warns of a Subnet whose range hides the cluster's DNS Service from the pods of its Vpc. */
+/** Warns of what keeps pods from the cluster's DNS Service: a Subnet whose range hides it, or an egress policy that forgets it. */
 import { nameOf, ownKind } from '../manifests/complete.ts';
 import { isWithin } from '../net/cidr.ts';
+import type { Simulation } from '../preview/simulation.ts';
 import type { AppFinding, AppModel } from './app-model.ts';
+import { placeOf } from './routes.ts';
 
 /** An App seldom knows the ClusterIP of the DNS Service, so these defaults stand in for it. */
 const usualAddresses: Readonly<Record<string, string>> = {
@@ -9,7 +11,22 @@ const usualAddresses: Readonly<Record<string, string>> = {
   '10.43.0.10': 'k3s and RKE2',
 };
 
-export function dnsFindings({ objects }: AppModel): readonly AppFinding[] {
+export const dnsFindings = (model: AppModel, simulation: Simulation): readonly AppFinding[] => [
+  ...coveringSubnets(model),
+  ...cutOffWorkloads(model, simulation),
+];
+
+function cutOffWorkloads({ workloads }: AppModel, { world }: Simulation): readonly AppFinding[] {
+  return [...workloads.values()].flat().flatMap(({ object, construct, namespace, pods }): readonly AppFinding[] => {
+    const pod = placeOf(world, `${namespace}/${pods[0]!.metadata.name}`);
+    if (!construct || !pod?.withoutNames || pod.policies.egress.length + pod.clusterPolicies.egress.length === 0)
+      return [];
+    const message = `The pods of ${nameOf(object)} cannot resolve names: ${pod.withoutNames}.`;
+    return [{ construct, severity: 'warning', code: 'DnsBlocked', message }];
+  });
+}
+
+function coveringSubnets({ objects }: AppModel): readonly AppFinding[] {
   return objects.flatMap(({ object, construct }) => {
     if (!construct || ownKind(object) !== 'Subnet') return [];
     const cidrs = (object.spec?.cidrs ?? []) as readonly string[];

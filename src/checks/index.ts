@@ -7,8 +7,10 @@ import { getOrCreate } from '../store/get-or-create.ts';
 import { type AppFinding, modelOf } from './app-model.ts';
 import { dnsFindings } from './dns-findings.ts';
 import { egressFindings } from './egress-findings.ts';
+import { entryFindings } from './entry-findings.ts';
 import { equalNameFindings, lintFindings } from './lint-findings.ts';
 import { checkOptions, listOf } from './options.ts';
+import { portFindings } from './port-findings.ts';
 import { tierRefusals } from './role-findings.ts';
 import { ruleFindings } from './rule-findings.ts';
 import { settingsOf } from './settings.ts';
@@ -99,7 +101,9 @@ function findingsOf(app: IConstruct): readonly AppFinding[] {
     ...workloadFindings(model, simulation),
     ...ruleFindings(model, simulation),
     ...egressFindings(model, simulation),
-    ...dnsFindings(model),
+    ...portFindings(model, simulation),
+    ...entryFindings(model, simulation, existing),
+    ...dnsFindings(model, simulation),
   ]);
   return found;
 }

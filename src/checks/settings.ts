@@ -8,6 +8,8 @@ export interface CheckSettings {
   isStrict: boolean;
   /** The objects that the cluster has and the App does not, as `Kind/name` or `Kind/namespace/name`. */
   readonly existing: Set<string>;
+  /** The ids of the Services that networks expose or share. Another tool may deploy them. */
+  readonly offered: Set<string>;
   /** The files that describe such objects. */
   readonly manifests: Set<string>;
   /** The codes of the findings that are ignored in a construct and its children. */
@@ -24,6 +26,7 @@ export const settingsOf = ({ node: { root } }: IConstruct): CheckSettings =>
     isEnabled: false,
     isStrict: false,
     existing: new Set(),
+    offered: new Set(),
     manifests: new Set(),
     ignored: new Map(),
     tiers: new Map(),

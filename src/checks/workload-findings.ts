@@ -1,4 +1,5 @@
 /** Mistakes between an App's network and its workloads: pods without a tier or with two, and selectors and addresses without pods. */
+import { defaultSubnetLabel } from '../api/group.ts';
 import type { LabelSelector } from '../api/index.ts';
 import { nameOf, ownKind } from '../manifests/complete.ts';
 import { selects } from '../model/kubernetes/selector.ts';
@@ -19,6 +20,7 @@ export function workloadFindings(model: AppModel, simulation: Simulation): reado
     }),
     ...model.objects.flatMap((entry) => onHostNetwork(entry, tiers.get(namespaceOf(entry.object)) ?? [])),
     ...emptySelectors(model),
+    ...takenNamespaces(model),
     ...model.tiers.flatMap((tier) => wrongTargets(tier, model.workloads.get(tier.namespace) ?? [])),
   ];
 }
@@ -92,6 +94,18 @@ function emptySelectors({ objects, workloads }: AppModel): readonly AppFinding[]
       : "Correct the labels. If another tool deploys the pods, call ignoreFinding(construct, 'NoMatchingPods').";
     const message = `${nameOf(object)} selects no pod of this App with ${JSON.stringify(selector)}. ${advice}`;
     return [{ construct, severity: stray ? 'error' : 'warning', code: 'NoMatchingPods', message }];
+  });
+}
+
+/** Other people start pods in these namespaces, which every cluster has. */
+const commonNamespaces: readonly string[] = ['default', 'kube-public', 'kube-node-lease'];
+
+function takenNamespaces({ objects }: AppModel): readonly AppFinding[] {
+  return objects.flatMap(({ object: { kind, metadata }, construct }): readonly AppFinding[] => {
+    const isTaken = kind === 'Namespace' && metadata.labels?.[defaultSubnetLabel] === 'never';
+    if (!construct || !isTaken || !commonNamespaces.includes(metadata.name)) return [];
+    const message = `Namespace ${metadata.name} gets the label ${defaultSubnetLabel}: never, so other people's new pods there would wait for a Subnet. Give the network a namespace of its own.`;
+    return [{ construct, severity: 'warning', code: 'CommonNamespace', message }];
   });
 }
 

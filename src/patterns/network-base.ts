@@ -3,6 +3,7 @@ import { Chart } from 'cdk8s';
 import { Construct, type IConstruct } from 'constructs';
 import { enableChecks } from '../checks/index.ts';
 import { checkOptions } from '../checks/options.ts';
+import { settingsOf } from '../checks/settings.ts';
 import { validateOnce } from '../constructs/synthesis.ts';
 import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName } from './names.ts';
@@ -70,9 +71,12 @@ export abstract class NetworkBase extends Construct {
     this._exposed.add(this._serviceName(service));
   }
 
-  /** @internal */
+  /** @internal The name of a Service that the network exposes or shares. */
   protected _serviceName(service: string | IConstruct): string {
-    if (typeof service === 'string') return checkedName(this, "A Service's name", service);
+    if (typeof service === 'string') {
+      settingsOf(this).offered.add(`Service/${this.namespaceName}/${service}`);
+      return checkedName(this, "A Service's name", service);
+    }
     const object = apiObjectOf(service);
     if (object?.kind === 'Service' && (object.metadata.namespace ?? 'default') === this.namespaceName)
       return object.name;

@@ -3,11 +3,13 @@ import { apiVersion } from '../api/index.ts';
 import type { AppModel } from '../checks/app-model.ts';
 import { anyNode, ownKind, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
+import { withServiceAddresses } from '../preview/assumed-services.ts';
 import { type Simulation, simulate } from '../preview/simulation.ts';
 import { asCluster } from '../preview/surroundings.ts';
 
-export function simulateHealthy({ objects, assumed }: AppModel): Simulation {
-  const all = [...objects.map(({ object }) => object), ...assumed]
+/** @param further objects that the model lacks */
+export function simulateHealthy({ objects, assumed }: AppModel, further: readonly ManifestObject[]): Simulation {
+  const all = [...objects.map(({ object }) => object), ...assumed, ...further]
     .filter((object) => sourceKind(object) !== 'Node' && sourceKind(object) !== 'NodeNetwork')
     .map(withoutPlacement);
   const providerNetworks = all
@@ -16,7 +18,7 @@ export function simulateHealthy({ objects, assumed }: AppModel): Simulation {
   const metadata = { name: anyNode };
   return simulate(
     asCluster([
-      ...all,
+      ...withServiceAddresses(all),
       { apiVersion: 'v1', kind: 'Node', metadata, status: { conditions: [{ type: 'Ready', status: 'True' }] } },
       { apiVersion, kind: 'NodeNetwork', metadata, status: { chassis: anyNode, providerNetworks } },
     ]),

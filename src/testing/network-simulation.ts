@@ -2,17 +2,21 @@
 import { AssertionError } from 'node:assert';
 import { Construct, type IConstruct } from 'constructs';
 import { type AppModel, modelOf } from '../checks/app-model.ts';
+import { possiblePods } from '../checks/assumed-pods.ts';
 import { enableChecks } from '../checks/index.ts';
 import { checkOptions } from '../checks/options.ts';
 import { type End, endOf, type Traffic } from '../checks/routes.ts';
+import { keyOf } from '../model/meta.ts';
 import { type Family, familyName, familyOf, formatAddress, parseAddress } from '../net/address.ts';
 import { shown } from '../patterns/mistakes.ts';
 import { Port } from '../patterns/port.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import { type Endpoint, endpointText, type Member, membersOf } from './endpoints.ts';
 import { simulateHealthy } from './healthy-cluster.ts';
+import { detourBetween } from './other-paths.ts';
+import { samplesOf, trafficText } from './port-samples.ts';
 import { whyOtherSource } from './source-addresses.ts';
-import { blocked, verdictOn } from './verdicts.ts';
+import { blocked, Undecidable, undecidable, verdictOn } from './verdicts.ts';
 
 /** The test methods `assertReaches`, `assertBlocked` and `connection` accept these options as their last argument. */
 export interface ConnectionOptions {
@@ -71,24 +75,50 @@ export function simulate(scope: IConstruct): NetworkSimulation {
 export class NetworkSimulation {
   readonly #model: AppModel;
   readonly #simulation: Simulation;
+  /** The labels of the pods that may not exist, by their keys. */
+  readonly #possible: ReadonlyMap<string, unknown>;
+  readonly #untried: ReadonlySet<string>;
 
   /** @internal */
   constructor(model: AppModel) {
     this.#model = model;
-    this.#simulation = simulateHealthy(model);
+    const { pods, untried } = possiblePods(model);
+    this.#possible = new Map(pods.map(({ metadata }) => [keyOf(metadata), metadata.labels]));
+    this.#untried = untried;
+    this.#simulation = simulateHealthy(model, pods);
   }
 
-  /** Asserts that every pod of `from` can open a connection to every pod of `to`. */
+  /** Asserts that every pod of `from` can open a connection to every pod of `to`. For a range of ports, that must hold on each port. */
   assertReaches(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions = {}): void {
-    const { allowed, reason } = this.connection(from, to, port, options);
-    if (!allowed)
-      fail(`${endpointText(from)} does not reach ${endpointText(to)} on ${portOf(port)}, because ${reason}.`);
+    const closed = this.#first(this.#attempts(from, to, port, options), false);
+    if (closed)
+      fail(
+        `${endpointText(from)} does not reach ${endpointText(to)} on ${trafficText(closed.traffic)}, because ${closed.reason}.`,
+      );
   }
 
-  /** Asserts that no pod of `from` can open a connection to any pod of `to`. */
+  /** Asserts that no pod of `from` can open a connection to any pod of `to`. For a range of ports, that must hold on each port. */
   assertBlocked(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions = {}): void {
-    const open = this.#verdicts(from, to, port, options).find(({ allowed }) => allowed);
-    if (open) fail(`${endpointText(from)} reaches ${endpointText(to)} on ${portOf(port)}, because ${open.reason}.`);
+    const attempts = this.#attempts(from, to, port, options);
+    const open = this.#first(attempts, true);
+    if (open)
+      fail(
+        `${endpointText(from)} reaches ${endpointText(to)} on ${trafficText(open.traffic)}, because ${open.reason}.`,
+      );
+    for (const { client, server, traffic } of attempts) {
+      if (typeof client === 'string' || typeof server === 'string') continue;
+      const detour = detourBetween(this.#simulation, client, server, traffic);
+      if (detour)
+        undecidable(
+          `pod ${client.key} can leave its Vpc, and may come back through ${detour} on ${trafficText(traffic)}. To test only the pod's own address, use connection()`,
+        );
+    }
+  }
+
+  /** Asserts that neither of two groups of pods, such as two networks, can open any connection to the other, with any protocol and port. */
+  assertIsolated(one: Endpoint, other: Endpoint, options: ConnectionOptions = {}): void {
+    this.assertBlocked(one, other, Port.allTraffic(), options);
+    this.assertBlocked(other, one, Port.allTraffic(), options);
   }
 
   /**
@@ -101,54 +131,108 @@ export class NetworkSimulation {
     const destination = canonical(options.to ?? internet[familyOf(expected)!]);
     if (familyOf(destination) !== familyOf(expected))
       throw new Error(`${expected} and ${destination} must be of one family.`);
-    for (const pod of membersOf(this.#model, this.#simulation, from)) {
+    for (const pod of this.#membersOf(from)) {
       if (typeof pod === 'string')
         throw new Error('assertLeavesWith takes the tier or workload first, and then the address.');
       const why = whyOtherSource(this.#model, this.#simulation, pod, { expected, destination });
-      if (why) fail(`${endpointText(from)} does not leave with ${expected}, because ${why}.`);
+      if (why === undefined) continue;
+      this.#checkExists(pod, why);
+      fail(`${endpointText(from)} does not leave with ${expected}, because ${why}.`);
     }
   }
 
   /**
    * Returns whether every pod of `from` can connect to every pod of `to`. Unlike `assertReaches`, this method does not throw if
-   * the connection is blocked, so you can check the result with your own test library.
+   * the connection is blocked, so you can check the result with your own test library. Between two pods, it does not look for a path through
+   * a public address of the server.
    */
   connection(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions = {}): ConnectionResult {
-    const verdicts = this.#verdicts(from, to, port, options);
-    return verdicts.find(({ allowed }) => !allowed) ?? verdicts[0]!;
+    const attempts = this.#attempts(from, to, port, options);
+    const { allowed, reason } = this.#first(attempts, false) ?? this.#verdictsOn(attempts[0]!)[0]!;
+    return { allowed, reason };
   }
 
-  /** One verdict for each pair of members and each family that they share. */
-  #verdicts(
-    from: Endpoint,
-    to: Endpoint,
-    port: Port | number,
-    options: ConnectionOptions,
-  ): readonly ConnectionResult[] {
+  /** One attempt for each pair of members, and for each port at which the answer may differ. */
+  #attempts(from: Endpoint, to: Endpoint, port: Port | number, options: ConnectionOptions): readonly Attempt[] {
     checkOptions('A question about a connection', options, ['family']);
-    const families = (['ipv4', 'ipv6'] as const).filter((each) =>
-      [undefined, familyName(each)].includes(options.family),
+    if (![undefined, 'IPv4', 'IPv6'].includes(options.family))
+      throw new Error(`family must be 'IPv4' or 'IPv6', but is ${shown(options.family)}.`);
+    const ports = port instanceof Port ? port : Port.tcp(port);
+    const [servers, clients] = [this.#membersOf(to), this.#membersOf(from)];
+    const namespaces = [...clients, ...servers].flatMap((each) =>
+      typeof each === 'string' ? [] : each.key.split('/')[0]!,
     );
-    if (families.length === 0) throw new Error(`family must be 'IPv4' or 'IPv6', but is ${shown(options.family)}.`);
-    const traffic = trafficOf(portOf(port));
-    const servers = membersOf(this.#model, this.#simulation, to);
-    return membersOf(this.#model, this.#simulation, from).flatMap((client) =>
-      servers.flatMap((server) => {
-        if (typeof client === 'string' && typeof server === 'string')
-          throw new Error(
-            "One end must be a tier, a workload or a pod. For a floating address, pass its pod as 'namespace/name'.",
-          );
-        const verdicts = families.flatMap((family) => {
-          const [source, target] = [endIn(client, family), endIn(server, family)];
-          return source && target ? verdictOn(this.#simulation, source, target, traffic) : [];
-        });
-        const ends = [client, server].map((each) => (typeof each === 'string' ? each : `Subnet ${each.subnet}`));
-        return verdicts.length > 0
-          ? verdicts
-          : blocked(`${ends.join(' and ')} do not share ${options.family ?? 'an address family'}`);
-      }),
+    if (namespaces.length === 0)
+      throw new Error(
+        "One end must be a tier, a workload or a pod. For a floating address, pass its pod as 'namespace/name'.",
+      );
+    const samples = samplesOf(this.#simulation, ports, new Set(namespaces));
+    return clients.flatMap((client) =>
+      servers.flatMap((server) => samples.map((traffic) => ({ client, server, traffic, family: options.family }))),
     );
   }
+
+  #membersOf(endpoint: Endpoint): readonly Member[] {
+    const members = membersOf(this.#model, this.#simulation, endpoint);
+    const group = [...this.#untried].find((key) =>
+      members.some((each) => typeof each !== 'string' && each.key.startsWith(`${key}.member`)),
+    );
+    if (group)
+      undecidable(
+        `selectors ask for many labels that the pods of SecurityGroup ${group} may have. Add their workloads to the App`,
+      );
+    return members;
+  }
+
+  /**
+   * The first verdict that allows, or the first that blocks. One such verdict settles an assertion, even if other attempts are undecidable.
+   * The verdict on a pod that may not exist settles nothing.
+   */
+  #first(attempts: readonly Attempt[], allowed: boolean): (ConnectionResult & Attempt) | undefined {
+    let doubt: Undecidable | undefined;
+    for (const attempt of attempts)
+      try {
+        const verdict = this.#verdictsOn(attempt).find((each) => each.allowed === allowed);
+        if (!verdict) continue;
+        this.#checkExists(attempt.client, verdict.reason);
+        this.#checkExists(attempt.server, verdict.reason);
+        return { ...attempt, ...verdict };
+      } catch (error) {
+        if (!(error instanceof Undecidable)) throw error;
+        doubt ??= error;
+      }
+    if (doubt) throw doubt;
+    return undefined;
+  }
+
+  #checkExists(member: Member, reason: string): void {
+    const labels = typeof member === 'string' ? undefined : this.#possible.get(member.key);
+    if (labels)
+      undecidable(
+        `the answer differs for a pod with the labels ${JSON.stringify(labels)}: ${reason}. Add the workloads to the App`,
+      );
+  }
+
+  /** One verdict for each family that the two members share. */
+  #verdictsOn({ client, server, traffic, family: only }: Attempt): readonly ConnectionResult[] {
+    const verdicts = (['ipv4', 'ipv6'] as const)
+      .filter((family) => [undefined, familyName(family)].includes(only))
+      .flatMap((family) => {
+        const [source, target] = [endIn(client, family), endIn(server, family)];
+        return source && target ? verdictOn(this.#model, this.#simulation, source, target, traffic) : [];
+      });
+    if (verdicts.length > 0) return verdicts;
+    const ends = [client, server].map((each) => (typeof each === 'string' ? each : `Subnet ${each.subnet}`));
+    return [blocked(`${ends.join(' and ')} do not share ${only ?? 'an address family'}`)];
+  }
+}
+
+/** One question about a connection. */
+interface Attempt {
+  readonly client: Member;
+  readonly server: Member;
+  readonly traffic: Traffic;
+  readonly family: ConnectionOptions['family'];
 }
 
 function fail(message: string): never {
@@ -164,12 +248,4 @@ function canonical(text: string): string {
 function endIn(member: Member, family: Family): End | undefined {
   if (typeof member !== 'string') return endOf(member, family);
   return familyOf(member) === family ? { address: member } : undefined;
-}
-
-const portOf = (port: Port | number): Port => (port instanceof Port ? port : Port.tcp(port));
-
-function trafficOf(port: Port): Traffic {
-  const spec = port._spec;
-  if (spec && spec.endPort === undefined && (spec.port !== undefined || spec.protocol === 'ICMP')) return spec;
-  throw new Error(`An assertion is about one port, such as Port.tcp(443) or Port.icmp(), but got ${port}.`);
 }

@@ -1,9 +1,8 @@
 /** Decides single connections with the code of `subnetes plan`. It throws where only a cluster knows, so that no assertion passes by luck. */
 import { defaultName } from '../api/group.ts';
+import type { AppModel } from '../checks/app-model.ts';
 import { type End, obstaclesBetween, type PlacedPod, type Traffic } from '../checks/routes.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
-import { selects } from '../model/kubernetes/selector.ts';
-import { keyOf } from '../model/meta.ts';
 import { familyOf } from '../net/address.ts';
 import { isInRanges, parseCidr } from '../net/cidr.ts';
 import { type Party, policyVerdict } from '../preview/policy-verdict.ts';
@@ -13,6 +12,8 @@ import { acceptedSubnetsOf } from '../topology/addressing/subnets.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import { gatewayWay } from '../topology/egress/gateways.ts';
 import { closedUdpPorts, whyClosed } from '../topology/egress/open-destinations.ts';
+import { podOfUnknownAddress } from './chosen-addresses.ts';
+import { attachmentBetween, serviceBetween, unfollowedFloatingAddress } from './other-paths.ts';
 
 export interface Verdict {
   readonly allowed: boolean;
@@ -22,8 +23,11 @@ export interface Verdict {
 
 export const blocked = (reason: string): Verdict => ({ allowed: false, reason });
 
+/** Only a cluster knows the answer. */
+export class Undecidable extends Error {}
+
 export function undecidable(why: string): never {
-  throw new Error(`The simulation cannot decide this connection, because ${why}.`);
+  throw new Undecidable(`The simulation cannot decide this connection, because ${why}.`);
 }
 
 export const isIn = (cidrs: readonly string[] | undefined, address: string): boolean =>
@@ -33,26 +37,73 @@ export const isIn = (cidrs: readonly string[] | undefined, address: string): boo
   );
 
 /** The verdict on a connection between two addresses of one family, of which at least one belongs to a pod. */
-export function verdictOn(simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {
+export function verdictOn(model: AppModel, simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {
   if (!to.pod) checkIsOutside(simulation, from.pod!, to.address);
   if (!from.pod) checkIsOutside(simulation, to.pod!, from.address);
-  const service = serviceBetween(simulation, from, to);
+  const direct = directVerdict(model, simulation, from, to, traffic);
+  if (direct.allowed) return direct;
+  const service = serviceBetween(simulation, from, to, traffic);
   if (service) undecidable(`${service} may lead to the pod, and the simulation does not follow Services`);
+  const attachment = attachmentBetween(simulation, from, to);
+  if (attachment) undecidable(`${attachment} may carry it, and the simulation follows only eth0`);
+  return direct;
+}
+
+/** The verdict on the path between the two addresses themselves. */
+function directVerdict(model: AppModel, simulation: Simulation, from: End, to: End, traffic: Traffic): Verdict {
   const obstacles = obstaclesBetween(simulation, from, to, traffic);
   const certain = obstacles.filter(({ isUnsure }) => !isUnsure);
+  const hasRoute = obstacles.every(({ at }) => at !== 'route');
+  const unfixed = hasRoute ? podOfUnknownAddress(model, simulation, from, to, traffic) : undefined;
+  if (unfixed)
+    undecidable(
+      `a rule matches only some of the addresses that pod ${unfixed} may get. Name its tier in the rule, give it a fixed address, or describe its VpcClass with existingManifests`,
+    );
   // No route can undo what a policy or a private Subnet drops.
   if (certain.some(({ at }) => at !== 'route')) return blocked(certain[0]!.cause);
   checkOwnRoutes(simulation, from, to);
   checkOwnRoutes(simulation, to, from);
   const route = certain[0] ? blocked(certain[0].cause) : routeVerdict(simulation, from, to, traffic);
-  if (!route.allowed) return route;
+  if (!route.allowed) {
+    if (!from.pod || !to.pod) checkFloatingAddresses(model, simulation, (from.pod ?? to.pod)!);
+    return route;
+  }
   if (obstacles[0])
     undecidable(`a rule depends on what only the cluster knows, such as a domain name: ${obstacles[0].cause}`);
   return { allowed: true, reason: `${route.reason}, and ${allowingPolicies(simulation, from, to, traffic)}` };
 }
 
+/** Throws if a floating address that the simulation does not follow may connect a pod with the outside. */
+function checkFloatingAddresses({ workloads }: AppModel, simulation: Simulation, pod: PlacedPod): void {
+  const { namespace, name } = simulation.world.get('Pod', pod.key)!.meta;
+  const isOfWorkload = workloads
+    .get(namespace)
+    ?.some(({ pods }) => pods.some(({ metadata }) => metadata.name === name));
+  const floating = unfollowedFloatingAddress(simulation, pod, !isOfWorkload);
+  if (floating) undecidable(`${floating} may belong to pod ${pod.key}`);
+}
+
+/** The Service ranges of kubeadm and kind, and of k3s and RKE2. */
+const usualServiceRanges = ['10.96.0.0/12', 'fd00:10:96::/112', '10.43.0.0/16'];
+
+/** Throws if an address may be that of a Service. */
+function checkIsNoService({ world, objects }: Simulation, address: string): void {
+  const service = world.all('Service').find((key) => {
+    const { clusterIPs, externalIPs, loadBalancerIP } = objects.get(`Service/${key}`)!.spec ?? {};
+    return [clusterIPs, externalIPs, loadBalancerIP].flat().includes(address);
+  });
+  if (service)
+    undecidable(`${address} is an address of Service ${service}. Pass its workload and the port of the pods`);
+  const { serviceCidrs = [] } = world.get('NetworkConfig', defaultName)?.spec ?? {};
+  if (isIn(serviceCidrs.length > 0 ? serviceCidrs : usualServiceRanges, address))
+    undecidable(
+      `${address} may be the ClusterIP of a Service. If it is not, describe the cluster's NetworkConfig with existingManifests`,
+    );
+}
+
 /** Pods get their addresses in the cluster, so an address within the network does not say which pod is meant. */
-export function checkIsOutside({ world }: Simulation, pod: PlacedPod, address: string): void {
+export function checkIsOutside(simulation: Simulation, pod: PlacedPod, address: string): void {
+  const { world } = simulation;
   const own = world.derive(acceptedSubnetsOf, pod.vpc).flatMap((name) => world.get('Subnet', name)!.spec.cidrs);
   if (isIn([...own, ...pod.reaches], address))
     undecidable(
@@ -63,6 +114,7 @@ export function checkIsOutside({ world }: Simulation, pod: PlacedPod, address: s
     return spec.floating && spec.addresses?.includes(address);
   });
   if (floating) undecidable(`${address} is the floating address of IP ${floating}. Pass its pod instead`);
+  checkIsNoService(simulation, address);
 }
 
 /** Throws if a route that the simulation does not follow may apply to the packets that one end sends. */
@@ -131,33 +183,6 @@ function inbound({ world }: Simulation, pod: PlacedPod, client: string): Verdict
   if (keepsAddress || world.derive(hasNodePorts, pod.vpc))
     undecidable(`routers outside the cluster may have a route to Subnet ${pod.subnet}`);
   return blocked(`Vpc ${pod.vpc} is private, and no floating address leads to pod ${pod.key}`);
-}
-
-/**
- * The id of a Service by which a client without a route of its own may reach a pod. The pod's policies do not settle that question,
- * because they may see the client under another address.
- */
-function serviceBetween({ world, objects }: Simulation, from: End, { pod }: End): string | undefined {
-  if (!pod) return undefined;
-  const { meta, labels } = world.get('Pod', pod.key)!;
-  const { exposedServices = [], sharedServices = [] } = world.get('Vpc', pod.vpc)!.spec;
-  const specOf = (key: string): Readonly<Record<string, unknown>> => objects.get(`Service/${key}`)?.spec ?? {};
-  const isPublic = (key: string): boolean =>
-    specOf(key).type === 'LoadBalancer' ||
-    'externalIPs' in specOf(key) ||
-    (specOf(key).type === 'NodePort' && world.derive(hasNodePorts, pod.vpc));
-  const isOutside = !from.pod && pathTo(pod, from.address).by.kind !== 'IP';
-  const keys = [
-    ...(isOutside ? [...exposedServices.map(keyOf), ...world.all('Service').filter(isPublic)] : []),
-    ...(from.pod?.vpc === defaultName ? sharedServices.map(keyOf) : []),
-  ];
-  // A Service that is not in the App, or that has no selector, may have any pod of its namespace.
-  const found = keys.find(
-    (key) =>
-      key.startsWith(`${meta.namespace}/`) &&
-      selects({ matchLabels: (specOf(key).selector ?? {}) as Record<string, string> }, labels),
-  );
-  return found && `Service/${found}`;
 }
 
 function allowingPolicies({ world }: Simulation, from: End, to: End, { protocol, port }: Traffic): string {

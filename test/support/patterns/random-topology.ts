@@ -1,7 +1,7 @@
 // Random Apps of three networks, with tiers, connections, peerings, egress and floating addresses.
 import { ApiObject } from 'cdk8s';
 import fc from 'fast-check';
-import { ClaimedNetwork, Network, Peer, Port, type TierBase } from '../../../src/patterns/index.ts';
+import { ClaimedNetwork, ClaimedTier, Network, Peer, Port, type TierBase } from '../../../src/patterns/index.ts';
 import { campus, newChart } from './apps.ts';
 
 /** The ports that every pod and the host outside serve. */
@@ -12,6 +12,7 @@ export const servedPorts = [
 ] as const;
 
 const ports = [Port.tcp(80), Port.tcp(81), Port.udp(80), Port.tcpRange(79, 81), Port.allUdp(), Port.allTraffic()];
+/** The first is not for a claim, because the simulation cannot know whether the cluster gives the claim a part of it. */
 const ranges = ['10.70.0.0/16', 'fd00:71::/48', '192.0.2.0/24'];
 
 /** The first two networks may peer. The third has the range of the first, or is a claim if the seed is odd. */
@@ -55,6 +56,14 @@ export function randomTopology(seed: number) {
   for (const tiers of [...connected, third.tiers])
     for (const { connections } of tiers)
       for (let rules = pick([0, 2, 3]); rules > 0; rules--)
-        connections.allowFrom(pick([pick(tiers), pick(tiers), Peer.any(), Peer.cidr(pick(ranges))]), pick(ports));
+        connections.allowFrom(
+          pick([
+            pick(tiers),
+            pick(tiers),
+            Peer.any(),
+            Peer.cidr(pick(tiers[0] instanceof ClaimedTier ? ranges.slice(1) : ranges)),
+          ]),
+          pick(ports),
+        );
   return { chart, pods, claimed: third instanceof ClaimedNetwork ? third.namespaceName : undefined };
 }

@@ -64,7 +64,6 @@ describe('the assertions about an App', () => {
     refuses(() => network.assertReaches(api, db, 5432), /route cut of Vpc shop/);
     refuses(() => network.assertBlocked(web, 'shop/nobody', 1), /no workload or pod/);
     refuses(() => network.assertBlocked(web, threeTiers().db, 1), /no pods in this simulation/);
-    refuses(() => network.assertBlocked(web, db, Port.allTcp()), /one port/);
     refuses(() => network.assertBlocked(db, web.cidrs[0]!.replace('0/24', '9'), 443), /Pass the tier/);
   });
 });

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiObject, App, Chart, JsonPatch } from 'cdk8s';
+import * as kplus from 'cdk8s-plus-33';
 import { Subnet, Vpc } from '../../../src/constructs/index.ts';
 import {
   ClaimedNetwork,
@@ -88,6 +89,10 @@ const errors: Mistakes = {
     ({ chart }) => workload(chart, 'shop/x', { tier: 'web' }).addJsonPatch(JsonPatch.add('/spec/replicas', 'two')),
     /Deployment-x\] .*\(InvalidField\)/,
   ],
+  'an exposed Service without node ports': [
+    ({ chart, shop }) => shop.exposeService(service(chart, 'api')),
+    /type ClusterIP.*\(ServiceOutOfReach\)/,
+  ],
   'port 0': [() => Port.tcp(0), /1 to 65535/],
   'no port': [({ db }) => db.connections.allowFrom(Peer.any(), []), /needs a port/],
   'an undefined peer': [({ db }) => db.connections.allowFrom(undefined as never, Port.icmp()), /takes a tier/],
@@ -131,7 +136,83 @@ const errors: Mistakes = {
   ],
 };
 
+const service = (chart: Chart, name: string, type = 'ClusterIP') =>
+  new ApiObject(chart, `service-${name}`, {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, namespace: 'shop' },
+    spec: { type, selector: { tier: name }, ports: [{ port: 8080 }] },
+  });
+
+const ingress = (chart: Chart, name: string) =>
+  new ApiObject(chart, 'ingress', {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'Ingress',
+    metadata: { namespace: 'shop' },
+    spec: { rules: [{ http: { paths: [{ pathType: 'Prefix', path: '/', backend: { service: { name } } }] } }] },
+  });
+
+const server = (chart: Chart, tier: string, portNumber: number) =>
+  new kplus.StatefulSet(chart, tier, {
+    metadata: { namespace: 'shop', name: tier },
+    podMetadata: { labels: { tier } },
+    containers: [{ image: 'example', portNumber }],
+  });
+
+const clients = { namespaces: ['ingress'] };
+
 const warnings: Mistakes = {
+  'an Ingress whose Service is not shared': [({ chart }) => ingress(chart, 'api'), /\(ServiceNotShared\)/],
+  'an HTTPRoute whose Service is not shared': [
+    ({ chart }) =>
+      new ApiObject(chart, 'route', {
+        apiVersion: 'gateway.networking.k8s.io/v1',
+        kind: 'HTTPRoute',
+        metadata: { namespace: 'shop' },
+        spec: { rules: [{ backendRefs: [{ name: 'api', port: 8080 }] }] },
+      }),
+    /\(ServiceNotShared\)/,
+  ],
+  'a shared Service without a rule': [
+    ({ chart, shop }) => shop.shareService(service(chart, 'api'), clients),
+    /namespace ingress, but no rule .*\(ServiceClosed\)/,
+  ],
+  'a shared Service with a rule for another namespace': [
+    ({ chart, shop, api }) => {
+      shop.shareService(service(chart, 'api'), clients);
+      api.connections.allowFrom(Peer.namespace('ingress-nginx'), Port.tcp(8080));
+    },
+    /Peer\.namespace\('ingress'\).*\(ServiceClosed\)/,
+  ],
+  'an exposed Service without a rule': [
+    ({ chart, shop }) => shop.exposeService(service(chart, 'api', 'NodePort')),
+    /Peer\.nodes\(\).*\(ServiceClosed\)/,
+  ],
+  'a NodePort that is not exposed': [({ chart }) => service(chart, 'api', 'NodePort'), /\(ServiceNotExposed\)/],
+  'a misspelt Service': [
+    ({ chart, shop }) => [service(chart, 'web'), shop.shareService('wbe', clients)],
+    /Write 'web'.*\(ServiceNotFound\)/,
+  ],
+  'a rule with the wrong protocol': [
+    ({ chart, db, api }) => [server(chart, 'db', 5432), db.connections.allowFrom(api, Port.udp(5432))],
+    /allows UDP 5432, but its pods declare only TCP 5432.*\(NoMatchingPort\)/,
+  ],
+  'a rule that is the wrong way round': [
+    ({ chart, db, api }) => [
+      server(chart, 'db', 5432),
+      server(chart, 'api', 8080),
+      api.connections.allowFrom(db, Port.tcp(5432)),
+    ],
+    /swap the two groups.*\(NoMatchingPort\)/,
+  ],
+  'a network in the namespace default': [
+    ({ chart }) => threeTiers(chart, 'b', { namespace: 'default' }),
+    /\(CommonNamespace\)/,
+  ],
+  'an egress policy of cdk8s-plus that forgets DNS': [
+    ({ chart }) => server(chart, 'api', 8080).connections.allowTo(server(chart, 'db', 5432)),
+    /chart\/api\/Resource\] .*UDP 53.*\(DnsBlocked\)/,
+  ],
   "a workload on the node's network": [
     ({ chart }) =>
       workload(chart, 'shop/x', { tier: 'web' }).addJsonPatch(JsonPatch.add('/spec/template/spec/hostNetwork', true)),
@@ -183,6 +264,24 @@ describe('the synthesis of an App with patterns', () => {
       enableChecks(tenant.chart, { strict: true });
       assert.throws(() => synthesize(tenant.chart), message);
     });
+
+  it('has nothing to say about a complete shop behind an ingress controller', () => {
+    const { chart, shop, api } = threeTiers();
+    for (const [tier, port] of Object.entries({ web: 443, api: 8080, db: 5432 })) server(chart, tier, port);
+    ingress(chart, 'api');
+    const backend = service(chart, 'api', 'NodePort');
+    shop.shareService(backend, clients);
+    shop.exposeService(backend);
+    for (const peer of [Peer.namespace('ingress'), Peer.nodes()]) api.connections.allowFrom(peer, Port.tcp(8080));
+    assert.deepEqual(synthesize(chart).warnings, []);
+  });
+
+  it('leaves the Services to another tool if the App has no workload', () => {
+    const { chart, shop } = threeTiers();
+    shop.shareService('web', clients);
+    shop.exposeService('web');
+    assert.deepEqual(synthesize(chart).warnings, []);
+  });
 
   it('accepts a rule of which a private Subnet admits a part', () => {
     const { chart, web, api } = threeTiers();

@@ -1,0 +1,173 @@
+/** Mistakes at the ways into a private Vpc: Ingresses, node ports, and shared and exposed Services that no client can use. */
+import { defaultName, namespaceNameLabel } from '../api/group.ts';
+import type { LabelSelector } from '../api/index.ts';
+import { nearest } from '../api/nearest.ts';
+import { groupOf, nameOf, sourceKind } from '../manifests/complete.ts';
+import type { ManifestObject } from '../manifests/documents.ts';
+import { keyOf } from '../model/meta.ts';
+import { overlaps, parseCidr } from '../net/cidr.ts';
+import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
+import { listedIn } from '../preview/assumed-services.ts';
+import { type Mention, mentionsIn } from '../preview/plan/reach-probes.ts';
+import { partyPodOf } from '../preview/policy-verdict.ts';
+import type { Simulation } from '../preview/simulation.ts';
+import { hasNodePorts } from '../topology/addressing/join-network.ts';
+import { servingNamespace } from '../topology/addressing/subnet-selection.ts';
+import { peersOf } from '../topology/peerings/peerings.ts';
+import type { AppFinding, AppModel } from './app-model.ts';
+import { namespaceOf, valuesAt } from './app-objects.ts';
+import { placeOf, selectedPods } from './routes.ts';
+
+type Warning = Pick<AppFinding, 'code' | 'message'>;
+
+/** @param existing the ids of the objects that the program says the cluster has */
+export function entryFindings(
+  model: AppModel,
+  simulation: Simulation,
+  existing: ReadonlySet<string>,
+): readonly AppFinding[] {
+  return model.objects.flatMap(({ object, construct }) => {
+    if (!construct) return [];
+    const warnings = [
+      ...unsharedBackends(simulation, object),
+      ...unexposedNodePort(simulation, object),
+      ...missingServices(model, object, existing),
+      ...closedSharedServices(simulation, object),
+      ...closedExposedServices(simulation, object),
+    ];
+    return warnings.map((warning) => ({ ...warning, construct, severity: 'warning' as const }));
+  });
+}
+
+/** The Vpc of a namespace's pods, if nodes have no route into it. */
+function privateVpcOf({ world }: Simulation, namespace: string) {
+  const name = world.get('Subnet', world.derive(servingNamespace, namespace)[0] ?? '')?.spec.vpc;
+  return name === undefined || world.derive(hasNodePorts, name) ? undefined : world.get('Vpc', name);
+}
+
+/** The names of the Services to which an Ingress or a route of the Gateway API leads. */
+function backendsOf(object: ManifestObject): readonly string[] {
+  type Backend = { readonly name?: string; readonly kind?: string; readonly namespace?: string } | null;
+  const isIngress = object.kind === 'Ingress' && groupOf(object) === 'networking.k8s.io';
+  if (!isIngress && groupOf(object) !== 'gateway.networking.k8s.io') return [];
+  const backends = valuesAt(object.spec, [isIngress ? 'service' : 'backendRefs']).flat() as readonly Backend[];
+  const isOwnService = ({ kind = 'Service', namespace = namespaceOf(object) }: NonNullable<Backend>): boolean =>
+    kind === 'Service' && namespace === namespaceOf(object);
+  return [...new Set(backends.flatMap((each) => (each?.name && isOwnService(each) ? each.name : [])))];
+}
+
+function* unsharedBackends(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
+  const { world } = simulation;
+  const backends = backendsOf(object);
+  const namespace = namespaceOf(object);
+  const vpc = backends.length > 0 ? privateVpcOf(simulation, namespace) : undefined;
+  if (!vpc || world.derive(peersOf, vpc.meta.name).some((peer) => peer.vpc === defaultName)) return;
+  const { sharedServices = [], servicesForNodes = [], exposedServices = [] } = vpc.spec;
+  // The Service of another way in may be that of an ingress controller inside the Vpc.
+  const ways = [
+    ...exposedServices.map(keyOf),
+    ...world
+      .all('Service')
+      .filter((key) => key.startsWith(`${namespace}/`) && world.get('Service', key)!.type === 'LoadBalancer'),
+  ];
+  if (ways.some((key) => !backends.some((name) => key === `${namespace}/${name}`))) return;
+  const offered = [...sharedServices, ...servicesForNodes].map(keyOf);
+  for (const name of backends.filter((each) => !offered.includes(`${namespace}/${each}`)))
+    yield {
+      code: 'ServiceNotShared',
+      message: `${nameOf(object)} leads to Service ${name}, which an ingress controller outside of Vpc ${vpc.meta.name} cannot reach. Call shareService for it, or add it to sharedServices.`,
+    };
+}
+
+function* unexposedNodePort(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
+  if (sourceKind(object) !== 'Service' || object.spec?.type !== 'NodePort') return;
+  const vpc = privateVpcOf(simulation, namespaceOf(object));
+  if (!vpc || vpc.spec.exposedServices?.some((each) => `Service/${keyOf(each)}` === nameOf(object))) return;
+  yield {
+    code: 'ServiceNotExposed',
+    message: `The node ports of ${nameOf(object)} cannot answer, because Vpc ${vpc.meta.name} is private. Call exposeService for it, or add it to exposedServices.`,
+  };
+}
+
+/** An App without any workload or Service in a namespace leaves them to another tool. */
+function* missingServices(
+  { objects, workloads }: AppModel,
+  object: ManifestObject,
+  existing: ReadonlySet<string>,
+): Iterable<Warning> {
+  for (const field of ['exposedServices', 'sharedServices'] as const)
+    for (const { namespace, name } of listedIn(object, field)) {
+      const id = `Service/${namespace}/${name}`;
+      const names = objects.flatMap(({ object: each }) =>
+        sourceKind(each) === 'Service' && namespaceOf(each) === namespace ? each.metadata.name : [],
+      );
+      if (existing.has(id) || names.includes(name) || (names.length === 0 && !workloads.has(namespace))) continue;
+      const meant = nearest(name, names);
+      yield {
+        code: 'ServiceNotFound',
+        message: `${nameOf(object)} lists ${id} in ${field}, but this App has no such Service. ${meant ? `Write '${meant}'.` : 'Correct the name.'} If another tool deploys it, call enableChecks(app, { existing: ['${id}'] }).`,
+      };
+    }
+}
+
+/** Whether no ingress rule of a Service's pods is for some clients. A Service without a selector may have any pod of its namespace. */
+function isClosed({ world, objects }: Simulation, key: string, isForClients: (rule: Mention) => boolean): boolean {
+  const matchLabels = (objects.get(`Service/${key}`)?.spec?.selector ?? {}) as Readonly<Record<string, string>>;
+  const pods = selectedPods(world, key.split('/')[0]!, { matchLabels });
+  const isOpen = (pod: string): boolean =>
+    !placeOf(world, pod)?.policies.ingress.length ||
+    mentionsIn(world, partyPodOf(world, world.get('Pod', pod)!), 'ingress').some(
+      (rule) => rule.sets.length + rule.blocks.length === 0 || isForClients(rule),
+    );
+  return pods.length > 0 && !pods.some(isOpen);
+}
+
+const hasRangeOf = ({ blocks }: Mention, ranges: Readonly<Record<string, string>>): boolean =>
+  blocks.some(({ cidr }) => {
+    const block = parseCidr(cidr);
+    return !block || Object.values(ranges).some((range) => overlaps(block, parseCidr(range)!));
+  });
+
+/** The namespaces that a selector names; `undefined` if it selects by other labels. */
+function namedNamespaces({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}) {
+  const only = matchLabels[namespaceNameLabel];
+  if (only !== undefined) return [only];
+  return matchExpressions.find(({ key, operator }) => key === namespaceNameLabel && operator === 'In')?.values;
+}
+
+function* closedSharedServices(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
+  for (const service of listedIn(object, 'sharedServices')) {
+    const key = keyOf(service);
+    const entry = privateVpcOf(simulation, service.namespace)?.spec.sharedServices?.find((each) => keyOf(each) === key);
+    for (const client of entry ? (namedNamespaces(entry.namespaceSelector) ?? [undefined]) : []) {
+      const mayBeClient = (name: string): boolean =>
+        client === undefined ? name !== service.namespace : name === client;
+      const isForClient = (rule: Mention): boolean =>
+        hasRangeOf(rule, clientAliasRanges) ||
+        rule.sets.some(({ namespace, namespaceSelector }) =>
+          namespace === undefined
+            ? (namedNamespaces(namespaceSelector)?.some(mayBeClient) ?? true)
+            : mayBeClient(namespace),
+        );
+      if (isClosed(simulation, key, isForClient))
+        yield {
+          code: 'ServiceClosed',
+          message: `Service ${key} is shared with ${client === undefined ? 'other namespaces' : `namespace ${client}`}, but no rule of its pods admits these clients. Call connections.allowFrom(Peer.namespace(${client === undefined ? 'name' : `'${client}'`}), port).`,
+        };
+    }
+  }
+}
+
+function* closedExposedServices(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
+  for (const key of listedIn(object, 'exposedServices').map(keyOf)) {
+    const { externalTrafficPolicy, selector } = simulation.objects.get(`Service/${key}`)?.spec ?? {};
+    const keepsClients = externalTrafficPolicy === 'Local' || selector === undefined;
+    const isForClients = (rule: Mention): boolean =>
+      keepsClients ? rule.blocks.length > 0 : hasRangeOf(rule, internalRanges.serviceLink);
+    if (isClosed(simulation, key, isForClients))
+      yield {
+        code: 'ServiceClosed',
+        message: `Service ${key} is exposed, but no rule of its pods admits the nodes that forward its clients. Call connections.allowFrom(Peer.nodes(), port).`,
+      };
+  }
+}

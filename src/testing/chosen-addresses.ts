@@ -1,0 +1,94 @@
+/** Rules whose effect depends on the address that a pod gets, which the cluster chooses unless the App fixes it. */
+import type { AppModel } from '../checks/app-model.ts';
+import { claimSupply } from '../checks/assumed-network.ts';
+import type { End, PlacedPod, Traffic } from '../checks/routes.ts';
+import { ownKind } from '../manifests/complete.ts';
+import { ipOfPod } from '../model/addressing/pod-ip.ts';
+import { partName } from '../model/vpc-claims.ts';
+import { familyOf, formatAddress } from '../net/address.ts';
+import { type Cidr, contains, overlaps, parseCidr } from '../net/cidr.ts';
+import { mentionsIn } from '../preview/plan/reach-probes.ts';
+import { partyPodOf, policyVerdict } from '../preview/policy-verdict.ts';
+import type { Simulation } from '../preview/simulation.ts';
+
+/** Where the ranges of an unknown VpcClass usually are (RFC 1918, RFC 6598). */
+const privateRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10'];
+
+const parsed = (texts: readonly (string | undefined)[]): readonly Cidr[] =>
+  texts.flatMap((text) => parseCidr(text ?? '') ?? []);
+
+/** The ranges from which the cluster may give a pod its address; empty if the App has the address. */
+function possibleRanges({ objects }: AppModel, { world }: Simulation, pod: PlacedPod): readonly Cidr[] {
+  const ip = ipOfPod(world, world.get('Pod', pod.key)!.meta);
+  const isFixed = objects.some(
+    ({ object }) =>
+      ownKind(object) === 'IP' &&
+      `${object.metadata.namespace}/${object.metadata.name}` === ip &&
+      object.spec?.addresses,
+  );
+  if (isFixed) return [];
+  const { spec, part } = world.get('Subnet', pod.subnet)!;
+  const claim = part && world.get('VpcClaim', part.claim);
+  const isOwn = claim?.spec.subnets?.some(({ name, cidrs }) => cidrs && partName(claim.meta, name) === pod.subnet);
+  if (!claim || isOwn) return parsed(spec.cidrs);
+  const supply = (world.get('VpcClass', claim.granted?.class ?? '')?.spec.ranges ?? []).map(({ cidr }) => cidr);
+  return parsed(supply.includes(claimSupply) ? privateRanges : supply);
+}
+
+/** The name of a pod for which another address would change the answer of a policy or of a private Subnet; `undefined` if there is none. */
+export function podOfUnknownAddress(
+  model: AppModel,
+  simulation: Simulation,
+  from: End,
+  to: End,
+  { protocol, port }: Traffic,
+): string | undefined {
+  const { world } = simulation;
+  const fixed = new Set(
+    model.objects.flatMap(({ object }) => (ownKind(object) === 'IP' ? (object.spec?.addresses ?? []) : [])),
+  );
+  for (const [direction, own, other] of [
+    ['ingress', to, from],
+    ['egress', from, to],
+  ] as const) {
+    if (!own.pod || !other.pod) continue;
+    const subject = { address: own.address, pod: partyPodOf(world, world.get('Pod', own.pod.key)!) };
+    const blocks = parsed(
+      mentionsIn(world, subject.pod, direction).flatMap((rule) =>
+        rule.blocks.flatMap(({ cidr, except = [] }) => [cidr, ...except]),
+      ),
+    );
+    const { allowFrom = [] } = world.get('Subnet', own.pod.subnet)!.spec.isolation;
+    const admitted =
+      direction === 'ingress' && own.pod.subnet !== other.pod.subnet ? parsed(allowFrom.map(({ cidr }) => cidr)) : [];
+    if (blocks.length + admitted.length === 0) continue;
+    const ranges = possibleRanges(model, simulation, other.pod).filter(
+      ({ family }) => family === familyOf(other.address),
+    );
+    const others = (among: readonly Cidr[]): readonly string[] =>
+      ranges.flatMap((range) => examplesIn(range, among)).filter((address) => !fixed.has(address));
+    const peer = partyPodOf(world, world.get('Pod', other.pod.key)!);
+    const isAllowed = (address: string): boolean => {
+      const [sender, receiver] =
+        direction === 'ingress' ? [{ address, pod: peer }, subject] : [subject, { address, pod: peer }];
+      return policyVerdict(world, direction, { from: sender, to: receiver, protocol, port }).isAllowed;
+    };
+    const isAdmitted = (address: string): boolean =>
+      admitted.some((range) => overlaps(range, parseCidr(`${address}/${address.includes(':') ? 128 : 32}`)!));
+    const differs = (answer: (address: string) => boolean, among: readonly Cidr[]): boolean =>
+      others(among).some((address) => answer(address) !== answer(other.address));
+    if (differs(isAllowed, blocks) || differs(isAdmitted, admitted)) return other.pod.key;
+  }
+  return undefined;
+}
+
+/** Addresses for pods in a range, on both sides of each edge of some blocks. The first two addresses and the last are never a pod's. */
+function examplesIn(range: Cidr, blocks: readonly Cidr[]): readonly string[] {
+  const { family } = range;
+  const edges = blocks
+    .filter((block) => overlaps(block, range))
+    .flatMap(({ first, last }) => [first - 1n, first, last, last + 1n]);
+  return [range.first + 2n, ...edges]
+    .filter((value) => contains(range, { family, value }) && value > range.first + 1n && value < range.last)
+    .map((value) => formatAddress({ family, value }));
+}
