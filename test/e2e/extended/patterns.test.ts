@@ -112,9 +112,10 @@ describe('topologies of the patterns', function () {
     return running;
   }
 
-  for (let seed = firstSeed; seed < firstSeed + 4; seed++)
-    it(`carry the packets that the assertions predict, with seed ${seed}`, async () => {
-      const topology = randomTopology(seed);
+  for (let seed = firstSeed; seed < firstSeed + 6; seed++) {
+    const hasMachines = seed >= firstSeed + 4;
+    it(`carry the packets that the assertions predict, with seed ${seed}${hasMachines ? ' and machines' : ''}`, async () => {
+      const topology = randomTopology(seed, { hasMachines });
       const network = simulate(topology.chart);
       const pods = await deploy(topology, seed);
       const ask = (prober: Prober, from: string, targets: readonly string[], address: string): Question[] =>
@@ -145,9 +146,50 @@ describe('topologies of the patterns', function () {
         counts.sources++;
       }
     });
+  }
 
   it('covered enough connections and source addresses', () => {
     assert.ok(counts.allowed > 100 && counts.blocked > 100 && counts.sources > 5, JSON.stringify(counts));
+  });
+
+  it('keep a pod closed before its SecurityGroup exists, and after its labels change', async () => {
+    const chart = newChart();
+    const vault = new Network(chart, 'vault', { cidr: '10.73.0.0/16' });
+    const [web, db] = [vault.addTier('web', { pods: { tier: 'web' } }), vault.addTier('db', { pods: { tier: 'db' } })];
+    web.connections.allowFrom(Peer.any(), Port.tcp(80));
+    db.connections.allowFrom(web, Port.tcp(80));
+    await cluster.apply(
+      ...[vault.namespace!, vault.vpc, web.securityGroup, web.subnet, db.subnet].map((each) => each.toJson()),
+    );
+    const start = async (tier: string, node: string) => {
+      const { netns, ipv4 } = await cluster.runPod(tier, { namespace: 'vault', node, labels: { tier } });
+      return { prober: await startProber(netns), address: ipv4! };
+    };
+    const [client, server] = [await start('web', 'n1'), await start('db', 'n2')];
+    const question = (from: typeof client, to: typeof client, port: number, allowed: boolean): Question => ({
+      prober: from.prober,
+      address: to.address,
+      protocol: 'TCP',
+      port,
+      allowed,
+      story: `${from.address} to ${to.address}:${port}`,
+    });
+    const assertServer = (isOpen: boolean) =>
+      assertAgreement([
+        question(server, client, 80, true),
+        question(client, server, 80, isOpen),
+        question(client, server, 81, false),
+      ]);
+    await assertServer(false);
+    await cluster.apply(db.securityGroup.toJson());
+    await assertServer(true);
+    await cluster.kubectl('label', 'pod/db', '-n', 'vault', 'tier=other', '--overwrite');
+    await eventually(
+      'the rule of the tier ends',
+      30,
+      async () => (await disagreements([question(client, server, 80, false)])).length === 0,
+    );
+    await assertServer(false);
   });
 
   it('leave, expose a Service and share it through the nodes', async () => {
@@ -190,6 +232,7 @@ describe('topologies of the patterns', function () {
         tcp(tier.name, pods[index]!.prober, address, 80, network.connection(tier, address, 80).allowed),
       ),
     );
+    assert.throws(() => network.assertBlocked(underlayHostAddress.ipv4, closed, 80), /Service\/shop\/web/);
     assert.equal(leaving.filter(({ allowed }) => allowed).length, 2);
     await assertAgreement([
       ...leaving,

@@ -41,6 +41,7 @@ export interface PodOptions {
   readonly ports?: readonly Readonly<Record<string, unknown>>[];
   /** `spec.containers[0].resources.limits`. */
   readonly limits?: Readonly<Record<string, string>>;
+  readonly ownerReferences?: readonly object[];
 }
 
 /** A pod that runs. */
@@ -300,7 +301,7 @@ export class Cluster {
 
   /** Creates a pod that is bound to a node; it need not run already when this resolves. */
   async createPod(name: string, options: PodOptions): Promise<KubeObject> {
-    const { namespace = 'default', node, labels, hostNetwork, ports, limits } = options;
+    const { namespace = 'default', node, labels, hostNetwork, ports, limits, ownerReferences } = options;
     // Only a kubelet uses the image.
     const server = this.#kubelets ? testServer(this.bed.images.agnhost) : { name: 'main', image: 'none' };
     const containers = [{ ...server, ...(ports ? { ports } : {}), ...(limits ? { resources: { limits } } : {}) }];
@@ -310,7 +311,7 @@ export class Cluster {
       terminationGracePeriodSeconds: 0,
       ...(hostNetwork === true ? { hostNetwork } : {}),
     };
-    const metadata = { name, namespace, ...(labels === undefined ? {} : { labels }) };
+    const metadata = { name, namespace, ...(labels && { labels }), ...(ownerReferences && { ownerReferences }) };
     return this.bed.kube.api.call('POST', `/api/v1/namespaces/${namespace}/pods`, {
       apiVersion: 'v1',
       kind: 'Pod',

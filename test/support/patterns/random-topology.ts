@@ -1,7 +1,9 @@
 // Random Apps of three networks, with tiers, connections, peerings, egress and floating addresses.
+import { randomUUID } from 'node:crypto';
 import { ApiObject } from 'cdk8s';
 import fc from 'fast-check';
 import { ClaimedNetwork, ClaimedTier, Network, Peer, Port, type TierBase } from '../../../src/patterns/index.ts';
+import type { PodOptions } from '../bed/cluster.ts';
 import { campus, newChart } from './apps.ts';
 
 /** The ports that every pod and the host outside serve. */
@@ -15,8 +17,24 @@ const ports = [Port.tcp(80), Port.tcp(81), Port.udp(80), Port.tcpRange(79, 81), 
 /** The first is not for a claim, because the simulation cannot know whether the cluster gives the claim a part of it. */
 const ranges = ['10.70.0.0/16', 'fd00:71::/48', '192.0.2.0/24'];
 
+const plainPod = { apiVersion: 'v1', kind: 'Pod', spec: { containers: [{ name: 'main', image: 'example' }] } };
+
+const machineWith = (labels: Record<string, string>) => ({
+  apiVersion: 'kubevirt.io/v1',
+  kind: 'VirtualMachine',
+  spec: { runStrategy: 'Always', template: { metadata: { labels }, spec: { domain: { devices: {} } } } },
+});
+
+/** A machine's pod, under the name that the simulation gives it. */
+const launcherOf = (name: string) => ({
+  name: `${name}.virtualmachine`,
+  ownerReferences: [
+    { apiVersion: 'kubevirt.io/v1', kind: 'VirtualMachineInstance', name, uid: randomUUID(), controller: true },
+  ],
+});
+
 /** The first two networks may peer. The third has the range of the first, or is a claim if the seed is odd. */
-export function randomTopology(seed: number) {
+export function randomTopology(seed: number, { hasMachines = false } = {}) {
   const numbers = fc.sample(fc.noBias(fc.nat(9999)), { seed, numRuns: 400 });
   const pick = <T>(list: readonly T[]): T => list[numbers.pop()! % list.length]!;
   const chart = newChart();
@@ -32,8 +50,7 @@ export function randomTopology(seed: number) {
   const third = seed % 2 ? new ClaimedNetwork(chart, `c-${seed}`, { gateway: campus }) : network('c', 70);
   const isPeered = pick([true, true, false]);
   if (isPeered) first.peerWith(second);
-  const pods: { namespace: string; name: string; labels: Record<string, string>; node: string; floating?: string }[] =
-    [];
+  const pods: (PodOptions & { namespace: string; name: string; floating?: string })[] = [];
   for (const each of [first, second, third])
     for (const name of pick([
       ['web', 'rest'],
@@ -42,12 +59,20 @@ export function randomTopology(seed: number) {
       const labels = { tier: name };
       const tier = each.addTier(name, { pods: name === 'rest' ? 'others' : labels, egress: pick([true, false]) });
       for (const pod of pick([[`${name}-0`], [`${name}-0`], [`${name}-0`, `${name}-1`]])) {
+        const isMachine = hasMachines && pick([true, false]);
         const metadata = { namespace: each.namespaceName, name: pod, labels };
-        const spec = { containers: [{ name: 'main', image: 'example' }] };
-        new ApiObject(chart, `${each.name}-${pod}`, { apiVersion: 'v1', kind: 'Pod', metadata, spec });
+        const target = new ApiObject(chart, `${each.name}-${pod}`, {
+          metadata,
+          ...(isMachine ? machineWith(labels) : plainPod),
+        });
         const floating = pick([true, false, false]) ? outsideAddress() : undefined;
-        if (floating) tier.addFloatingAddress(pod, floating);
-        pods.push({ ...metadata, node: pick(['n1', 'n2']), ...(floating && { floating }) });
+        if (floating) tier.addFloatingAddress(target, floating);
+        pods.push({
+          ...metadata,
+          ...(isMachine && launcherOf(pod)),
+          node: pick(['n1', 'n2']),
+          ...(floating && { floating }),
+        });
       }
     }
   const connected: (readonly TierBase[])[] = isPeered
