@@ -84,6 +84,13 @@ export class KubeError extends Error {
 }
 
 /**
+ * What a server that is starting or ending answers with 503, before it looks at the request. Only the text tells these answers from a proxy's 503,
+ * which may follow the execution. The last one needs the feature StorageVersionAPI.
+ */
+const NOT_SERVING =
+  /^(apiserver is shutting down|the request has been made before all known HTTP paths|wait for storage version registration)/;
+
+/**
  * Creates the error for an HTTP error answer or an `ERROR` watch event.
  * @param status HTTP status, or `code` of the Status when it came as an event
  * @param body the parsed body if it was a Status; a plain text body becomes the message
@@ -97,7 +104,8 @@ export function errorFromStatus(
   const parsed: Status = typeof body === 'object' ? body : {};
   const text = typeof body === 'string' ? body.trim().slice(0, 500) : parsed.message;
   // An answer of 4xx is a refusal; 5xx may come from behind the point of execution (a timeout waiting for etcd).
-  const executed = status >= 500 || status < 400 ? 'unknown' : 'no';
+  const isRefusal = (status >= 400 && status < 500) || (status === 503 && NOT_SERVING.test(parsed.message ?? ''));
+  const executed = isRefusal ? 'no' : 'unknown';
   return new KubeError(`${what}: ${text || `HTTP ${status}`}`, {
     status,
     reason: parsed.reason || defaultReason(status),

@@ -8,7 +8,7 @@ const READ_ATTEMPTS = 6;
 
 /**
  * Whether and when the call may be tried again. A read: after any temporary error. A write: only if it surely was not
- * executed, that is refused with 401 or 429, or never sent.
+ * executed, that is refused with 401 or 429, refused by a server that is starting or ending, or never sent.
  */
 export function retryDelayMs(
   error: unknown,
@@ -23,6 +23,7 @@ export function retryDelayMs(
   if (error.causes.some(({ reason }) => reason === 'DisruptionBudget')) return undefined;
   const passing =
     error.status === 429 ||
+    (error.status === 503 && error.executed === 'no') ||
     error.reason === 'Unreachable' ||
     (!write && (error.status >= 500 || error.reason === 'ConnectionLost' || error.reason === 'BadResponse'));
   if (!passing || (!write && attempt >= READ_ATTEMPTS && error.reason !== 'Unreachable')) return undefined;

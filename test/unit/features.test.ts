@@ -103,6 +103,7 @@ describe('messages', () => {
     'operator/ovn/databases/files.ts': 'ovsdb-tool',
     'src/explain/causes.ts': 'nobody: it adds a full stop',
     'src/kernel/wireguard.ts': 'ip',
+    'src/kube/errors.ts': 'the API server',
     'src/kube/kubeconfig/files.ts': 'the YAML library',
     'src/model/kubernetes/kubernetes.ts': 'ours, as a storage format',
     'src/model/kubernetes/pool-addresses.ts': 'ours, as a storage format',

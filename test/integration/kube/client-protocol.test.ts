@@ -67,8 +67,22 @@ describe('the client at a server that misbehaves', () => {
     assert.equal(server.requests[0]?.body, server.requests[1]?.body);
   });
 
+  it('repeats a write that a starting or ending server has refused', async () => {
+    const refusals = [
+      'apiserver is shutting down',
+      'the request has been made before all known HTTP paths have been installed, please try again',
+      'wait for storage version registration to complete for resource: configmaps, last seen error: <nil>',
+    ];
+    const { server, client } = await scripted(({ number }, response) => {
+      const message = refusals[number - 1];
+      json(response, message ? 503 : 200, message ? { kind: 'Status', reason: 'ServiceUnavailable', message } : object);
+    });
+    await client.patch(configMaps, ref, {});
+    assert.deepEqual([server.requests.length, client.hasUnansweredWrite], [4, false]);
+  });
+
   it('never repeats a write that may have been executed', async () => {
-    for (const breakage of ['500', '504', 'connection', 'body'] as const) {
+    for (const breakage of ['500', '503', '504', 'connection', 'body'] as const) {
       const { server, client } = await scripted(({ socket }, response) => {
         if (breakage === 'connection') socket.destroy();
         else if (breakage === 'body') response.writeHead(200).write('{', () => socket.destroy());
