@@ -849,6 +849,15 @@ export const reasonEntries = [
     cure: "In the rule, name a SecurityGroup that contains the Service's pods, or list the addresses of the Service's endpoints.",
   },
   {
+    reason: 'PeerOutOfReach',
+    type: 'Ready',
+    status: 'True',
+    kinds: ['SecurityGroup'],
+    meaning:
+      'An ingress rule names a SecurityGroup whose pods are in another Vpc, and no VpcPeering connects the two Vpcs. The other peers and rules are in force.',
+    cure: 'Create a VpcPeering, or remove the peer from the rule.',
+  },
+  {
     reason: 'RangeContainsJoinNetwork',
     type: 'Ready',
     status: 'True',

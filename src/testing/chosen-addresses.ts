@@ -7,12 +7,10 @@ import { ipOfPod } from '../model/addressing/pod-ip.ts';
 import { partName } from '../model/vpc-claims.ts';
 import { familyOf, formatAddress } from '../net/address.ts';
 import { type Cidr, contains, overlaps, parseCidr } from '../net/cidr.ts';
+import { privateRanges } from '../net/private-ranges.ts';
 import { mentionsIn } from '../preview/plan/reach-probes.ts';
 import { partyPodOf, policyVerdict } from '../preview/policy-verdict.ts';
 import type { Simulation } from '../preview/simulation.ts';
-
-/** Where the ranges of an unknown VpcClass usually are (RFC 1918, RFC 6598). */
-const privateRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10'];
 
 const parsed = (texts: readonly (string | undefined)[]): readonly Cidr[] =>
   texts.flatMap((text) => parseCidr(text ?? '') ?? []);
@@ -32,7 +30,8 @@ function possibleRanges({ objects }: AppModel, { world }: Simulation, pod: Place
   const isOwn = claim?.spec.subnets?.some(({ name, cidrs }) => cidrs && partName(claim.meta, name) === pod.subnet);
   if (!claim || isOwn) return parsed(spec.cidrs);
   const supply = (world.get('VpcClass', claim.granted?.class ?? '')?.spec.ranges ?? []).map(({ cidr }) => cidr);
-  return parsed(supply.includes(claimSupply) ? privateRanges : supply);
+  // The stand-in for an unknown class may have any private range.
+  return supply.includes(claimSupply) ? privateRanges : parsed(supply);
 }
 
 /** The name of a pod for which another address would change the answer of a policy or of a private Subnet; `undefined` if there is none. */

@@ -24,7 +24,7 @@ const looksLikeManifest = (text: string): boolean =>
 
 /**
  * The manifests, in which such files have neither objects nor mistakes. They keep their text, because `migrate` looks at the values of charts.
- * A file that the user has named is never skipped, and neither are files that are all there is.
+ * A file that the user has named is never skipped, and neither are the files of a named folder that has no manifest.
  */
 export function withoutForeignFiles(
   manifests: readonly NamedManifest[],
@@ -39,9 +39,12 @@ export function withoutForeignFiles(
       return unreadable.length > 0 || (isTemplate && /[\\/]templates[\\/]/.test(file));
     return documents.length === 0 && unreadable.length > 0 && (isTemplate || !looksLikeManifest(text));
   };
-  const foreign = new Set(manifests.filter(isForeign));
-  if (foreign.size === 0 || manifests.every((each) => foreign.has(each) || each.documents.length === 0))
-    return manifests;
+  const empty = folders.filter((folder) =>
+    manifests.every((each) => !isWithin(each.file, folder) || isForeign(each) || each.documents.length === 0),
+  );
+  const foreign = new Set(
+    manifests.filter((each) => isForeign(each) && !empty.some((folder) => isWithin(each.file, folder))),
+  );
   const files = [...foreign].map(({ file }) => file);
   const charts = [...new Set(files.flatMap((file) => chartOf(file, folders) ?? []))];
   const others = files.filter((file) => chartOf(file, folders) === undefined);

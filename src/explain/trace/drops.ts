@@ -3,6 +3,7 @@
 import { parseAddress } from '../../net/address.ts';
 import { isInRanges, overlaps } from '../../net/cidr.ts';
 import { parseLooseCidr } from '../../net/loose.ts';
+import { privateRanges } from '../../net/private-ranges.ts';
 import { aclPlaces } from '../../northbound/priorities.ts';
 import { portText } from '../../preview/words.ts';
 import { ipPhase } from '../../topology/addressing/ip.ts';
@@ -175,6 +176,10 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
   const owner: Decider = kind === 'gateway' ? ['Gateway', name] : ['Vpc', name];
   const router = names.of(...owner);
   const receiver = names.end(packet.to);
+  // The advice must not tell a tenant whether another Vpc has the address.
+  const peeringAdvice = isInRanges(privateRanges, packet.to.address)
+    ? ' If that address is in another Vpc, connect the two Vpcs with a VpcPeering.'
+    : '';
   if (stage === 'lr_in_policy') {
     const route = policyRouteAt(priority);
     if (route !== undefined)
@@ -183,7 +188,7 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
       return plain(`Dropped by ${router}: no Service answers at ${receiver}.`, [owner]);
     if (priority === routerPriority.serviceRanges)
       return plain(
-        `Dropped by ${router}: ${receiver} is in the cluster's Service range, and no Service of this Vpc or of its spec.clusterServices answers there.`,
+        `Dropped by ${router}: ${receiver} is in the cluster's Service range, and no Service of this Vpc or of its spec.clusterServices answers there. A Service of another private Vpc needs a VpcPeering.`,
         [owner],
       );
     const { by, service } = pathOf({ world, packet }) ?? {};
@@ -193,7 +198,7 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
         [[by.kind, by.name]],
       );
     return plain(
-      `Dropped by ${router}: the Subnet of ${names.end(packet.from)} has no egress path to ${receiver} now. See its spec.egress, and any Gateways that it names.`,
+      `Dropped by ${router}: the Subnet of ${names.end(packet.from)} has no egress path to ${receiver} now. See its spec.egress, and any Gateways that it names.${peeringAdvice}`,
       [owner],
     );
   }
@@ -214,7 +219,7 @@ function byRouter({ world, names, packet, rows }: Story, { stage, priority, pipe
     );
   if (stage.startsWith('lr_in_ip_routing'))
     return plain(
-      `Dropped by ${router}: it has no route to ${receiver}.${isClusterIP ? ' That is a Service of another Vpc: list it in spec.clusterServices of this Vpc.' : ''}`,
+      `Dropped by ${router}: it has no route to ${receiver}.${isClusterIP ? ' That is a Service of another Vpc: connect the two Vpcs with a VpcPeering, or list the Service in spec.clusterServices of this Vpc if nodes reach it.' : peeringAdvice}`,
       [owner],
     );
   return plain(`Dropped by ${router} in ${stage}.`, [owner]);

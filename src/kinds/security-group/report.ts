@@ -8,6 +8,7 @@ import { type Finding, verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { membersOfGroup } from '../../topology/policies/group-members.ts';
 import { serviceRange, serviceRangeMessage } from '../../topology/policies/service-ranges.ts';
+import { unreachablePeerMessage } from '../../topology/policies/unreachable-peers.ts';
 import { wideRangeWarning } from '../../topology/policies/wide-ranges.ts';
 import type { Report } from '../kind.ts';
 import { programmed, realised } from '../programmed.ts';
@@ -54,7 +55,9 @@ function ready(world: World<Inputs>, key: string, set: string, members: number):
     return realised(world, set, { status: 'True', reason: 'ServiceAddress', message: serviceRangeMessage(range) });
   const wide = wideRangeWarning(world, 'SecurityGroup', key);
   if (wide) return realised(world, set, { status: 'True', ...wide });
+  const message = unreachablePeerMessage(world, world.get('SecurityGroup', key)!);
+  if (message) return realised(world, set, { status: 'True', reason: 'PeerOutOfReach', message });
   if (members > 0) return realised(world, set, { status: 'True', reason: 'InForce', message: '' });
-  const message = 'No interface in this namespace matches. The rules apply to the first one that does from its start.';
-  return { status: 'True', reason: 'NoMatchingPods', message };
+  const empty = 'No interface in this namespace matches. The rules apply to the first one that does from its start.';
+  return { status: 'True', reason: 'NoMatchingPods', message: empty };
 }

@@ -6,13 +6,9 @@
 import { parseHostNetworks } from '../../model/addressing/host-networks.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { parseAddress } from '../../net/address.ts';
-import { contains, parseCidr } from '../../net/cidr.ts';
+import { contains } from '../../net/cidr.ts';
+import { privateRanges } from '../../net/private-ranges.ts';
 import type { World } from '../../store/store.ts';
-
-/** Ranges that no host on the Internet has (RFC 1918, RFC 6598, RFC 4193). */
-const privateRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10', 'fc00::/7'].map(
-  (text) => parseCidr(text)!,
-);
 
 /** What to say if one of a pod's addresses is likely to be a host's too; else empty. */
 export function shadowNote(

@@ -112,6 +112,24 @@ export const pods: Partial<Record<Reason, Entry>> = {
       ],
     },
   ],
+  PeerOutOfReach: [
+    {
+      world: [
+        ...red,
+        'Vpc blue {}',
+        `Subnet other {vpc: blue, cidrs: [10.2.0.0/24], ${inNamespace('u')}}`,
+        pod('a'),
+        'Pod u/b {nodeName: n1}',
+        `SecurityGroup u/b {${all}}`,
+        `SecurityGroup t/a {${all}, ingress: [{name: in, peers: [{namespace: u, group: b}]}]}`,
+      ],
+      object: 'SecurityGroup/t/a',
+      cures: [
+        [/Create a VpcPeering/, 'VpcPeering both {vpc: red, peer: blue}'],
+        [/remove the peer/, `SecurityGroup t/a {${all}}`],
+      ],
+    },
+  ],
   RangeContainsJoinNetwork: [
     {
       world: [config('policyEnforcement: Strict'), pod('a'), group('cidr: 100.64.0.0/10')],

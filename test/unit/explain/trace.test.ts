@@ -137,6 +137,28 @@ describe('the answer about a packet', () => {
     assert.deepEqual(decidedBy, [{ kind: 'NetworkPolicy', namespace: 'shop', name: 'db-only' }]);
   });
 
+  it('names a Subnet that closes a pod which no policy selects', () => {
+    const closed = [...objects.values()]
+      .filter(({ kind }) => kind !== 'NetworkPolicy')
+      .map((each) => (each.kind === 'Subnet' ? { ...each, spec: { ...each.spec, defaultIngress: 'Deny' } } : each));
+    const trace = readOvnTrace(dropped('shop/web', 'shop/db'));
+    const said = answerOf(simulate(closed).world, 'shop', packet('shop/web', 'shop/db'), trace, rows);
+    assert.match(said.answer, /^Dropped by Subnet web: it has defaultIngress: Deny.* shop\/web on TCP 80\.$/);
+    assert.deepEqual(said.decidedBy, [{ kind: 'Subnet', name: 'web' }]);
+  });
+
+  it('advises a VpcPeering if the route to a private address or a Service is missing', () => {
+    const trace = readOvnTrace(
+      'ingress(dp="d", inport="subnet/web")\n---------\n 9. lr_in_ip_routing (northd.c:1): 1, priority 0, uuid c338f933\n    drop;\n',
+    );
+    const answerFor = (address: string) => {
+      const sent: Packet = { ...packet('shop/web', 'shop/db'), to: { kind: 'Outside', address } };
+      return answerOf(world, 'shop', sent, trace, { ...rows, datapath: () => 'vpc/prod' }).answer;
+    };
+    for (const address of ['10.9.0.2', '10.96.0.80']) assert.match(answerFor(address), /no route .* VpcPeering/);
+    assert.doesNotMatch(answerFor('203.0.113.1'), /VpcPeering/);
+  });
+
   it('blames source ranges only for a drop before load balancing', () => {
     const toService: Packet = {
       ...packet('shop/web', 'shop/db'),

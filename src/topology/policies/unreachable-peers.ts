@@ -1,0 +1,30 @@
+/** Ingress rules that name a SecurityGroup whose members no packet can come from, because no VpcPeering connects the Vpcs. */
+import { defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
+import type { World } from '../../store/store.ts';
+import { sharesServices } from '../addressing/service-links.ts';
+import { peersOf } from '../peerings/peerings.ts';
+import { vpcsOfSet } from './pod-set-members.ts';
+
+/** What to say about the first such rule of a group. It names no Vpc, because the other group may be another tenant's. */
+export function unreachablePeerMessage(
+  world: World<Inputs>,
+  { meta, spec }: Inputs['SecurityGroup'],
+): string | undefined {
+  const vpcsOf = (namespace: string, name: string): readonly string[] =>
+    world.derive(vpcsOfSet, podSetKey(groupNamed(namespace, name)));
+  const reaches = (client: string, server: string): boolean =>
+    client === server ||
+    world.derive(peersOf, server).some(({ vpc }) => vpc === client) ||
+    (client === defaultName && world.derive(sharesServices, server));
+  for (const { name, peers = [] } of spec.ingress ?? [])
+    for (const { group, namespace = meta.namespace } of peers) {
+      if (group === undefined || namespace === meta.namespace) continue;
+      const [clients, servers] = [vpcsOf(namespace, group), vpcsOf(meta.namespace, meta.name)];
+      if (clients.length === 0 || servers.length === 0) continue;
+      if (!clients.some((client) => servers.some((server) => reaches(client, server))))
+        return `Rule ${name} admits SecurityGroup ${namespace}/${group}, whose pods are in a Vpc that is not connected to this one. Create a VpcPeering, or remove the peer.`;
+    }
+  return undefined;
+}
