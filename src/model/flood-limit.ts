@@ -1,6 +1,6 @@
 /**
  * How many interfaces of one Subnet a node can have. Open vSwitch drops a packet whose translation needs more than 4,096 resubmits
- * (`MAX_RESUBMITS` in ofproto-dpif-xlate.c), and OVN spends about 20 on each local port that it floods a packet to.
+ * (`MAX_RESUBMITS` in ofproto-dpif-xlate.c), and OVN spends about 22 on each local port that it floods a packet to, and 25 on a Gateway's.
  */
 
 /** About the most ports that a flood reaches. The exact number depends on OVN's release and on the features of the Subnet. */
@@ -18,4 +18,4 @@ function named(noun: string, names: readonly string[]): string {
 
 /** The warning, with its fix. */
 export const floodWarning = (nodes: readonly string[], subnets: readonly string[]): string =>
-  `At least ${CROWDED_PORTS} interfaces on ${named('node', nodes)} are in ${named('Subnet', subnets)}. With more than about ${MOST_PORTS} in one Subnet, a node drops its broadcasts and multicast, including ARP requests. Spread the pods over more nodes or Subnets, or lower the kubelet's maxPods.`;
+  `At least ${CROWDED_PORTS} interfaces on ${named('node', nodes)} are in ${named('Subnet', subnets)}. With more than about ${MOST_PORTS} in one Subnet, a node drops its broadcasts and multicast, including ARP requests. Spread the pods or Gateways over more Subnets, or lower the kubelet's maxPods.`;

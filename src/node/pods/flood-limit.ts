@@ -14,17 +14,19 @@ const subnetOfSandbox: Derivation<AgentInputs, string | undefined> = {
   compute: (world, key) => ipBehindSandbox(world, key)?.spec.subnet,
 };
 
-/** Their names, sorted. Each interface of a pod or a machine is a sandbox, whatever the type of its Subnet. */
+/** Their names, sorted. Each interface of a pod or a machine is a sandbox, whatever the type of its Subnet. A Gateway's port is on every node that has its network. */
 const crowdedSubnets: Derivation<AgentInputs, readonly string[]> = {
   name: 'crowdedSubnets',
   compute(world) {
     const sandboxes = world.all('Sandbox');
-    if (sandboxes.length < CROWDED_PORTS) return [];
+    const gateways = world.get('Gateways', local)?.places ?? [];
+    if (sandboxes.length + gateways.length < CROWDED_PORTS) return [];
     const counts = new Map<string, number>();
-    for (const key of sandboxes) {
-      const subnet = world.derive(subnetOfSandbox, key);
-      if (subnet !== undefined) counts.set(subnet, (counts.get(subnet) ?? 0) + 1);
-    }
+    const subnets = [
+      ...sandboxes.map((key) => world.derive(subnetOfSandbox, key)),
+      ...gateways.map(({ subnet }) => subnet),
+    ];
+    for (const subnet of subnets) if (subnet) counts.set(subnet, (counts.get(subnet) ?? 0) + 1);
     const crowded = [...counts].flatMap(([subnet, count]) => (count >= CROWDED_PORTS ? subnet : []));
     return crowded.sort().slice(0, MOST_SUBNETS);
   },

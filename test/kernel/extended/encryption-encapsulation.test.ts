@@ -82,7 +82,7 @@ for (const [role, family] of [
           name: `marker-${index}`,
           manifest,
           netns,
-          command: ['ping', '-nq', '-i', '0.02', '-p', marker, addresses[1 - index]!],
+          command: ['ping', '-nq', '-i', '0.05', '-p', marker, addresses[1 - index]!],
         });
       net = new EncryptedCluster(cluster, pods, await Wire.start(cluster.bed));
       await eventually(

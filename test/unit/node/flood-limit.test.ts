@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { floodLimitView } from '../../../src/explain/features/flood-limit.ts';
 import { CROWDED_PORTS } from '../../../src/model/flood-limit.ts';
-import type { AgentInputs } from '../../../src/node/facts.ts';
+import { type AgentInputs, local } from '../../../src/node/facts.ts';
 import { floodLimitHealth } from '../../../src/node/pods/flood-limit.ts';
 import { Store } from '../../../src/store/store.ts';
 
@@ -34,6 +34,14 @@ describe('a node with many interfaces in one Subnet', () => {
     assert.match(reportOf(store).messages.join(), /^Ready: At least 150 interfaces on node n1 are in Subnet plain\./);
     store.put('IP', 't/p0-net1', { spec: { subnet: 'other' } } as never);
     assert.deepEqual(reportOf(store), { subnets: undefined, messages: [] });
+  });
+
+  it('counts the Gateways of an External Subnet', () => {
+    const store = nodeWith(0);
+    const places = (subnet: string) => Array.from({ length: CROWDED_PORTS }, () => ({ subnet }));
+    // A Gateway with the address of its node has no Subnet.
+    store.put('Gateways', local, { places: [...places('campus'), ...places('')] } as never);
+    assert.deepEqual(reportOf(store).subnets, ['campus']);
   });
 
   it('is named by "subnetes status"', () => {
