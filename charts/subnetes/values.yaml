@@ -39,7 +39,7 @@ networkConfig: {}
 # Examples of the other values:
 #   databaseSelector: node-role.kubernetes.io/control-plane # a label (key or key=value) of the nodes that may run the OVN databases. Subnetes uses three of these nodes, or one if there are fewer than three
 #   databaseNodes: [{name: n1}] # pins the OVN databases to one or three nodes, for as long as these nodes are in the cluster
-#   version: "26.03" # the version of OVN. Set it in every new installation, because the default is 25.03, which is out of support. You can't downgrade OVN later
+#   version: "26.03" # the version of OVN. If you omit it, a first helm install takes 26.03 unless you set image, and helm upgrade keeps what runs. helm template and Argo CD take 25.03, which has known faults. You can't downgrade OVN later
 #   tolerations: [{key: dedicated, operator: Exists}] # lets the pods ovn-keeper and ovn-certificates run on database nodes that you have tainted
 #   resources: {northd: {requests: {cpu: "1"}}} # the resources of each OVN container. The containers controller, vswitchd and ovsdb run on every node
 #   electionTimerSeconds: 5 # the Raft election timer, from 1 to 60. A longer timer suits busy databases, but delays their failover

@@ -18,6 +18,7 @@ import { Finalizers } from './finalizers.ts';
 import { Flows } from './flows/flows.ts';
 import { hybridAnnotationsStage } from './hybrid/hybrid-annotations.ts';
 import { Inspections } from './inspections/inspections.ts';
+import { KnownFaults } from './known-faults.ts';
 import { NamesProgress } from './names/names-progress.ts';
 import { AgentPresence } from './nodes/agent-presence.ts';
 import { ChassisSweeper } from './nodes/chassis-sweeper.ts';
@@ -78,6 +79,7 @@ export const stageFactories: readonly StageFactory[] = [
   backupNotesStage,
   onlyWith('foreignWrites', (context) => new ClusterPolicyStatus(context)),
   (context, { events }) => oversizePoliciesStage(context, events),
+  (context, { events, registry }) => new KnownFaults(context, events, registry),
   (context, { northbound, installation }) => new NamesProgress(context, northbound, { installation }),
   (context) => new AgentPresence(context),
   nodeLabels,

@@ -13,11 +13,17 @@ import { Stage } from './stage.ts';
 /** Records a warning about an object. */
 export function warnAbout(
   events: EventRecorder,
-  kind: 'Pod' | 'NetworkPolicy' | 'VpcClaim',
+  kind: 'NetworkConfig' | 'Pod' | 'NetworkPolicy' | 'VpcClaim',
   { name, namespace, uid }: Meta,
   news: News,
 ): void {
-  const regarding = { apiVersion: apiVersionOf(sources[kind].type), kind, name, namespace, uid };
+  const regarding = {
+    apiVersion: apiVersionOf(sources[kind].type),
+    kind,
+    name,
+    namespace: namespace || undefined,
+    uid,
+  };
   events.record({ regarding, type: 'Warning', action: 'Reconcile', ...news });
 }
 

@@ -1,4 +1,5 @@
 /** Puts the objects of the API server, and facts of the database, into the controller's store. */
+
 import { type KubeClient, KubeError, type KubeObject, Reflector, type ReflectorEvent } from '../../src/kube/index.ts';
 import type { Log } from '../../src/log.ts';
 import type { Inputs } from '../../src/model/facts.ts';
@@ -7,6 +8,7 @@ import type { OvsdbClient, Row } from '../../src/ovsdb/index.ts';
 import type { Line } from '../../src/reconcile/line.ts';
 import { readStamp } from '../../src/reconcile/ownership.ts';
 import { bfdSessionKey } from '../../src/topology/egress/next-hops.ts';
+import { databaseFacts, northdVersion } from './databases/northbound-facts.ts';
 
 /** Kinds whose objects hold addresses. */
 const addressHolders: readonly SourceKind[] = ['IP', 'NodeNetwork', 'Service'];
@@ -213,41 +215,19 @@ export function feedDatabase(database: OvsdbClient, line: Line<Inputs>, installa
   });
   database.on('synced', () => tell(true));
   database.on('disconnected', () => tell(false));
+  let version: string | undefined;
   database.replica.on('changes', (changes) => {
-    if (database.connected && changes.some(({ table, kind }) => table === 'NB_Global' && kind !== 'modify')) tell(true);
+    const roots = changes.filter(({ table }) => table === 'NB_Global');
+    if (roots.length === 0) return;
+    const before = version;
+    version = northdVersion(database);
+    if (database.connected && (version !== before || roots.some(({ kind }) => kind !== 'modify'))) tell(true);
   });
   tell(false);
 }
 
 /** Whether an optional column says `up`. */
 const isUp = (status: Row[string]): boolean => status === 'up' || (status instanceof Set && status.has('up'));
-
-/** What is known of the database while it answers. */
-function databaseFacts(database: OvsdbClient): Inputs['Database'] {
-  const [root] = database.replica.table('NB_Global').rows();
-  const values = (table: string, column: string) =>
-    database.schema.tables.get(table)?.columns.get(column)?.key.enum ?? [];
-  const isAtLeast = (version: string) => database.schema.version.localeCompare(version, 'en', { numeric: true }) >= 0;
-  // A server has both or none (OVN 23.06).
-  const tiers = database.schema.tables.get('ACL')?.columns.has('tier') && values('ACL', 'action').includes('pass');
-  return {
-    connected: true,
-    schema: database.schema.version,
-    root: root?._uuid,
-    features: [
-      // OVN 24.09.
-      ...(database.schema.tables.get('ACL')?.columns.has('sample_new') ? (['acl-samples'] as const) : []),
-      ...(tiers ? (['acl-tiers'] as const) : []),
-      // OVN 26.03. EVPN has only options, so no column shows it.
-      ...(isAtLeast('7.18.0') ? (['evpn'] as const) : []),
-      ...(values('Load_Balancer', 'selection_fields').includes('ipv6_src') ? (['ipv6-hash'] as const) : []),
-      // OVN 24.03.
-      ...(database.schema.tables.get('NAT')?.columns.has('match') ? (['nat-match'] as const) : []),
-      // OVN 25.03. No column shows it.
-      ...(isAtLeast('7.11.0') ? (['router-affinity'] as const) : []),
-    ],
-  };
-}
 
 /** `addresses` holds "MAC address…" strings (ovn-nb(5), Logical_Switch_Port), `networks` addresses with prefix length (Logical_Router_Port). */
 function portFacts(row: Row): Inputs['Port'] {

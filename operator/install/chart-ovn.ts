@@ -1,32 +1,69 @@
 /** The parts of the Helm chart that compute the image, the tolerations and the resources of the bundled OVN. */
-import { systemNamespace } from '../../src/api/group.ts';
+import { apiVersion, defaultName, systemNamespace } from '../../src/api/group.ts';
+import { faultsOf, ovnFaults } from '../../src/model/ovn-faults.ts';
 import { databaseLabel } from '../ovn/databases/plan.ts';
 import { resourcesPlaceholder } from './chart-resources.ts';
 import { systemTaintPrefixes } from './ovn-placement.ts';
-import { defaultOvnVersion } from './ovn-versions.ts';
-import { ovnPrograms } from './ovn-workloads.ts';
+import { bundledReleases, defaultOvnVersion, newInstallationOvnVersion } from './ovn-versions.ts';
+import { defaultOvnImage, ovnPrograms } from './ovn-workloads.ts';
 import { ovnRequests } from './requests.ts';
 
 const releaseTag = ':[0-9]+[.][0-9]+[.][0-9]+';
 const versionSuffix = '-[0-9]{2}[.][0-9]{2}';
 
+const plainTag = `regexMatch "${releaseTag}$" $ovnImage`;
+
 /**
- * Sets `$ovnImage` from the values alone, because Argo CD renders every upgrade as a first installation. Where Helm can ask the cluster, it also
- * refuses values that have lost the installed version.
+ * Sets `$hadOvn` to the version that the cluster's databases have: empty if Helm sees none. The
+ * image is ahead of the schema during an upgrade. Only the schema is left after `helm uninstall`, which keeps the NetworkConfig and the databases.
+ */
+const installedVersion = `{{- $hadOvn := "" }}
+{{- with (lookup "apps/v1" "DaemonSet" "${systemNamespace}" "${ovnPrograms.central}").spec }}
+{{- $hadOvn = (first .template.spec.containers).image | regexFind "${releaseTag}${versionSuffix}" | splitList "-" | last | default "${defaultOvnVersion}" }}
+{{- end }}
+{{- if .Capabilities.APIVersions.Has "${apiVersion}/NetworkConfig" }}
+{{- with ((lookup "${apiVersion}" "NetworkConfig" "" "${defaultName}").status).databaseSchema }}
+{{- if has $hadOvn (list "" "${defaultOvnVersion}") }}
+{{- $hadOvn = ternary "${newInstallationOvnVersion}" "${defaultOvnVersion}" (semverCompare ">=${bundledReleases[newInstallationOvnVersion].schema}" .) }}
+{{- end }}
+{{- end }}
+{{- end }}`;
+
+/**
+ * Sets `$ovnImage`. Without `ovn.version`, the chart keeps the cluster's version, and gives a first installation the maintained one unless the
+ * values name the image. Where Helm can't ask the cluster, the plain tag stays, because Argo CD renders every upgrade as a first installation.
  */
 const image = `{{- $ovnImage := .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
-{{- if .Values.ovn.version }}
+${installedVersion}
+{{- $seesCluster := not (empty (lookup "v1" "Namespace" "" "kube-system")) }}
+{{- $ovnVersion := .Values.ovn.version }}
+{{- if and (not $ovnVersion) (${plainTag}) }}
+{{- $ovnVersion = $hadOvn | default (ternary "${newInstallationOvnVersion}" "" (and $seesCluster (not .Values.ovn.image))) }}
+{{- end }}
+{{- if $ovnVersion }}
 {{- if not (regexMatch "${releaseTag}(${versionSuffix})?$" $ovnImage) }}
 {{- fail "ovn.image does not have the tag of a release, so ovn.version cannot choose its variant: leave ovn.version out" }}
 {{- end }}
-{{- $ovnImage = printf "%s-%v" (regexReplaceAll "${versionSuffix}$" $ovnImage "") .Values.ovn.version | trimSuffix "-${defaultOvnVersion}" }}
+{{- $ovnImage = printf "%s-%v" (regexReplaceAll "${versionSuffix}$" $ovnImage "") $ovnVersion | trimSuffix "-${defaultOvnVersion}" }}
 {{- end }}
-{{- if regexMatch "${releaseTag}(@|$)" $ovnImage }}
-{{- with (lookup "apps/v1" "DaemonSet" "${systemNamespace}" "${ovnPrograms.central}").spec }}
-{{- with (first .template.spec.containers).image | regexFind "${releaseTag}${versionSuffix}" | splitList "-" | last }}
-{{- fail (printf "this cluster has OVN %s, whose databases do not go back to ${defaultOvnVersion}: set ovn.version to %s" . .) }}
-{{- end }}
-{{- end }}
+{{- $hasOldOvn := regexMatch "${releaseTag}(@|$)" $ovnImage }}
+{{- if and $hasOldOvn $hadOvn (ne $hadOvn "${defaultOvnVersion}") }}
+{{- fail (printf "this cluster has OVN %s, whose databases do not go back to ${defaultOvnVersion}: set ovn.version to %s" $hadOvn $hadOvn) }}
+{{- end }}`;
+
+const oldFaults = faultsOf({ version: bundledReleases[defaultOvnVersion].release, image: defaultOvnImage });
+
+/** The part of the chart's notes about the version of the bundled OVN. */
+export const ovnNotes = `${image}
+{{- if $hasOldOvn }}
+
+OVN ${defaultOvnVersion} is out of support, and has known faults:
+${oldFaults.map(({ name }) => `  - ${ovnFaults[name]?.effect}`).join('\n')}
+Set ovn.version to "${newInstallationOvnVersion}"; there is no way back.
+{{- if not (or $seesCluster .Values.ovn.version) }} Helm did not ask the cluster, so --dry-run=server may show another version.{{ end }}
+{{- else if and $ovnVersion (not .Values.ovn.version) }}
+
+This installation has OVN {{ $ovnVersion }}, and helm upgrade keeps it. Set ovn.version to "{{ $ovnVersion }}" before you use these values with helm template or Argo CD, which would go back to ${defaultOvnVersion}.
 {{- end }}`;
 
 /**

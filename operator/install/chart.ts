@@ -11,7 +11,7 @@ import type { KindSchema } from '../../src/generate/json-schema.ts';
 import { testedKubernetes } from '../../src/kube/releases.ts';
 import { podMonitor, prometheusRule } from '../monitoring/prometheus-operator.ts';
 import { selectorAdvice, selectorPattern } from '../ovn/databases/selector.ts';
-import { defaultResources, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
+import { defaultResources, ovnNotes, ovnPlaceholders, ovnVariables, withOvnVariables } from './chart-ovn.ts';
 import { resourcesPlaceholder, rightResources, withResources } from './chart-resources.ts';
 import { isSecondary, rightRole } from './chart-role.ts';
 import { valueWarnings } from './chart-warnings.ts';
@@ -333,14 +333,14 @@ A Job creates NetworkConfig ${defaultName}. If the agents do not become ready, s
   kubectl -n ${systemNamespace} logs -l app.kubernetes.io/component=network-config
 {{- end }}
 {{- if or .Values.ovn.databaseNodes .Values.ovn.databaseSelector }}
-{{- if and (not .Values.ovn.version) (regexMatch "^$|:[0-9]+[.][0-9]+[.][0-9]+$" (.Values.ovn.image | default "")) }}
-
-OVN ${defaultOvnVersion} is out of support. Set ovn.version to "${newInstallationOvnVersion}"; there is no way back.
-{{- end }}
+${ovnNotes}
 {{- if eq (toString .Values.ovn.datapath) "Userspace" }}
 
 Warning: ${userspaceRisk}.
 {{- end }}
+{{- else }}
+
+OVN without the patches of Subnetes has known faults. "subnetes status" names those of your version.
 {{- end }}
 {{- if not (or .Values.networkConfig .Values.ovn.databaseNodes .Values.ovn.databaseSelector) }}
 
@@ -392,7 +392,7 @@ With Userspace, a failure of Open vSwitch can take the whole node off the networ
 Examples of the other values:
   databaseSelector: node-role.kubernetes.io/control-plane # a label (key or key=value) of the nodes that may run the OVN databases. Subnetes uses three of these nodes, or one if there are fewer than three
   databaseNodes: [{name: n1}] # pins the OVN databases to one or three nodes, for as long as these nodes are in the cluster
-  version: "${newInstallationOvnVersion}" # the version of OVN. Set it in every new installation, because the default is ${defaultOvnVersion}, which is out of support. You can't downgrade OVN later
+  version: "${newInstallationOvnVersion}" # the version of OVN. If you omit it, a first helm install takes ${newInstallationOvnVersion} unless you set image, and helm upgrade keeps what runs. helm template and Argo CD take ${defaultOvnVersion}, which has known faults. You can't downgrade OVN later
   tolerations: [{key: dedicated, operator: Exists}] # lets the pods ovn-keeper and ovn-certificates run on database nodes that you have tainted
   resources: {northd: {requests: {cpu: "1"}}} # the resources of each OVN container. The containers controller, vswitchd and ovsdb run on every node
   electionTimerSeconds: 5 # the Raft election timer, from 1 to 60. A longer timer suits busy databases, but delays their failover`,

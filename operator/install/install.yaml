@@ -12055,6 +12055,10 @@ spec:
                   type: string
                   description: The schema version of OVN_Northbound.
                   maxLength: 63
+                ovnVersion:
+                  type: string
+                  description: The version of ovn-northd, for example 26.03.1.
+                  maxLength: 63
                 encryption:
                   type: object
                   description: The state of encryption between the nodes; absent while it is off.
@@ -13034,6 +13038,14 @@ rules:
     resourceNames:
       - ovn-keeper
       - ovn-certificates
+  - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+    verbs:
+      - get
+    resourceNames:
+      - ovn-central
   - apiGroups:
       - coordination.k8s.io
     resources:

@@ -4,10 +4,18 @@ export const ovnVersions = ['25.03', '26.03'] as const;
 
 export type BundledOvnVersion = (typeof ovnVersions)[number];
 
+/** The release of OVN in each image, and the version of its northbound schema. A test compares the releases with the lock. */
+export const bundledReleases: Readonly<
+  Record<BundledOvnVersion, { readonly release: string; readonly schema: string }>
+> = {
+  '25.03': { release: '25.03.0', schema: '7.11.0' },
+  '26.03': { release: '26.03.1', schema: '7.18.0' },
+};
+
 /** The version in the image with the plain tag. It never changes, because installations that name no version run that image. */
 export const defaultOvnVersion: BundledOvnVersion = '25.03';
 
-/** The version that a first `subnetes install` chooses. */
+/** The version that a first `subnetes install` or `helm install` chooses. */
 export const newInstallationOvnVersion: BundledOvnVersion = '26.03';
 
 /** The version in which policies and labels do not hold up new pods. */

@@ -121,6 +121,8 @@ export const ownNamespaceRules: readonly PolicyRule[] = [
     verbs: ['get'],
     resourceNames: ['ovn-keeper', 'ovn-certificates'],
   },
+  // The image of the bundled OVN shows which patches it has.
+  { apiGroups: ['apps'], resources: ['daemonsets'], verbs: ['get'], resourceNames: ['ovn-central'] },
   { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: [...read, 'create', 'patch', 'update'] },
 ];
 

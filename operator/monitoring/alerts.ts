@@ -71,6 +71,18 @@ export const alerts: readonly Alert[] = [
     ],
   },
   {
+    name: 'SubnetesOvnHasKnownFaults',
+    severity: 'warning',
+    query: 'count by (version) (subnetes_ovn_known_fault) > 0',
+    for: '30m',
+    summary: 'OVN {{ $labels.version }} has known faults',
+    effect: 'The network works, but these faults weaken the isolation of tenants. SECURITY.md lists them.',
+    steps: [
+      '`subnetes status` names the faults and the fix. With the bundled OVN 25.03, set the Helm value `ovn.version` to "26.03".',
+      'Subnetes cannot see the patches of an OVN that you run yourself. If your build has all of them, silence the alert for this version.',
+    ],
+  },
+  {
     name: 'SubnetesRowsContested',
     severity: 'warning',
     query: 'sum by (program) (increase(subnetes_line_heals_total[30m])) > 10',

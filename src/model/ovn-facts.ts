@@ -22,6 +22,8 @@ export interface BFDSessionFacts {
 export interface DatabaseFacts {
   readonly connected: boolean;
   readonly schema: string;
+  /** The version of ovn-northd, such as `26.03.1`, once it has written that into the northbound database. */
+  readonly ovnVersion?: string | undefined;
   /** UUID of the only row of NB_Global; absent while there is none. */
   readonly root?: Uuid | undefined;
   /** What its server can do beyond OVN 23.03, by its schema: sorted. */
@@ -29,10 +31,27 @@ export interface DatabaseFacts {
 }
 
 /**
- * Something that only newer servers can: tiers of ACLs (`ACL.tier`, and the action `pass`), samples of what ACLs decide (`ACL.sample_new`), NAT
- * with `NAT.match`, EVPN, load balancers that choose by `ipv6_src`, `affinity_timeout` on a router with the userspace datapath.
+ * What only some OVNs can do, with the OVN that a refusal asks for; `undefined` where Subnetes does without and refuses nothing.
+ * A new feature may ask for "the bundled OVN 26.03". operator/controller/databases/northbound-facts.ts recognises each.
  */
-export type NorthboundFeature = 'acl-samples' | 'acl-tiers' | 'evpn' | 'ipv6-hash' | 'nat-match' | 'router-affinity';
+export const northboundFeatures = {
+  /** Samples of what ACLs decide (`ACL.sample_new`). */
+  'acl-samples': 'OVN 24.09 or later',
+  /** `ACL.tier`, and the action `pass`. */
+  'acl-tiers': 'OVN 23.06 or later',
+  evpn: 'OVN 26.03 or later',
+  /** Load balancers that choose by `ipv6_src`. */
+  'ipv6-hash': undefined,
+  /** `NAT.match`. */
+  'nat-match': undefined,
+  /** `affinity_timeout` on a router with the userspace datapath. */
+  'router-affinity': undefined,
+} as const;
+
+export type NorthboundFeature = keyof typeof northboundFeatures;
+
+/** All features, sorted. */
+export const allNorthboundFeatures = Object.keys(northboundFeatures).sort() as readonly NorthboundFeature[];
 
 /** Where a gateway's router port is, as the southbound database shows it (`Port_Binding` of type chassisredirect), by its `Logical_Router_Port.name`. */
 export interface GatewayPortFacts {

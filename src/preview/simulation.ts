@@ -32,6 +32,7 @@ import { mainInterface } from '../model/addressing/pod-ip.ts';
 import { type Inputs, keyOf } from '../model/facts.ts';
 import { indexes, ipsByAddress } from '../model/indexes.ts';
 import { isRunning } from '../model/kubernetes/kubernetes.ts';
+import { allNorthboundFeatures } from '../model/ovn-facts.ts';
 import { hasFeature } from '../model/role.ts';
 import { type SourceKind, sources } from '../model/sources.ts';
 import type { Finding } from '../model/verdict.ts';
@@ -113,7 +114,7 @@ class Run implements Simulation {
       connected: true,
       schema: '7.0.0',
       root: '00000000-0000-0000-0000-000000000000',
-      features: ['acl-samples', 'acl-tiers', 'evpn', 'ipv6-hash', 'nat-match', 'router-affinity'],
+      features: allNorthboundFeatures,
     });
     const all = [...manifests, ...manifests.flatMap(podsOf)].filter(isSource).map(complete);
     for (const object of all) this.#putFacts(object);

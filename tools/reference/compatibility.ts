@@ -23,11 +23,11 @@ export function compatibilityPage(): readonly string[] {
         ['Kubernetes', '[The tested versions](../install/requirements.md).'],
         [
           'the bundled OVN',
-          'The version that a new installation gets, today 26.03. Only that version gets our patches and new features.',
+          'The version that a new installation gets, today 26.03. Only that version gets our patches.',
         ],
         [
           'any other OVN, from 23.03 on',
-          'What works on it today keeps working. It has [known faults](../../SECURITY.md), which Subnetes does not fix.',
+          'What works on it today keeps working. It has [known faults](../../SECURITY.md#known-faults-of-ovn), which Subnetes does not fix.',
         ],
       ],
     ),

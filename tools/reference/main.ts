@@ -1,10 +1,11 @@
-/** Part of `make generate`: writes the generated pages of docs/reference. With `--check` it writes nothing, and fails if one is stale. */
+/** Part of `make generate`: writes the generated pages of docs/reference, and a table of SECURITY.md. With `--check` it writes nothing, and fails if one is stale. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { cdk8sPage } from './cdk8s.ts';
 import { commandsPage } from './commands.ts';
 import { compatibilityPage } from './compatibility.ts';
 import { helmValuesPage } from './helm-values.ts';
 import { metricsPage } from './metrics.ts';
+import { ovnFaultsSection } from './ovn-faults.ts';
 import { portsPage } from './ports.ts';
 
 const pages: Readonly<Record<string, readonly string[]>> = {
@@ -16,11 +17,31 @@ const pages: Readonly<Record<string, readonly string[]>> = {
   ports: portsPage(),
 };
 
-for (const [name, blocks] of Object.entries(pages)) {
-  const path = `docs/reference/${name}.md`;
-  const file = new URL(`../../${path}`, import.meta.url);
-  const header = `<!-- Generated from tools/reference/${name}.ts by \`make generate\`: do not edit. -->`;
-  const text = `${[header, ...blocks].join('\n\n')}\n`;
+const fileAt = (path: string): URL => new URL(`../../${path}`, import.meta.url);
+const headerOf = (name: string): string =>
+  `<!-- Generated from tools/reference/${name}.ts by \`make generate\`: do not edit. -->`;
+
+/** A written page, in which the part from the header to the end mark is generated. */
+async function withSection(path: string, name: string, blocks: readonly string[]): Promise<string> {
+  const [text, header, end] = [
+    await readFile(fileAt(path), 'utf8'),
+    headerOf(name),
+    '<!-- End of the generated part. -->',
+  ];
+  const [from, to] = [text.indexOf(header), text.indexOf(end)];
+  if (from < 0 || to < from) throw new Error(`${path} needs the lines ${header} and ${end}`);
+  return `${text.slice(0, from)}${[header, ...blocks].join('\n\n')}\n\n${text.slice(to)}`;
+}
+
+const files = new Map([
+  ...Object.entries(pages).map(
+    ([name, blocks]) => [`docs/reference/${name}.md`, `${[headerOf(name), ...blocks].join('\n\n')}\n`] as const,
+  ),
+  ['SECURITY.md', await withSection('SECURITY.md', 'ovn-faults', ovnFaultsSection())],
+]);
+
+for (const [path, text] of files) {
+  const file = fileAt(path);
   if (text === (await readFile(file, 'utf8').catch(() => undefined))) continue;
   if (process.argv.includes('--check')) {
     console.error(`${path} is stale: run make generate and commit the result`);

@@ -9,6 +9,7 @@ import { lineMetrics as agentLineMetrics } from '../../operator/agent/line-metri
 import { addMetrics, sandboxMetrics } from '../../operator/agent/pods/metrics.ts';
 import { probeMetrics } from '../../operator/agent/tasks/tunnel-metrics.ts';
 import { encryptionMetrics } from '../../operator/controller/encryption/encryption-metrics.ts';
+import { knownFaultMetric } from '../../operator/controller/known-faults.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';
 import { namespaceRowMetrics } from '../../operator/controller/namespace-rows.ts';
 import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
@@ -23,6 +24,7 @@ const ofController: readonly Register[] = [
   lineMetrics,
   encryptionMetrics,
   namespaceRowMetrics,
+  knownFaultMetric,
   (registry, source) => new OvnMetrics(registry, source),
 ];
 

@@ -74,6 +74,15 @@ spec:
             summary: Objects can not be programmed in OVN
             description: The objects concerned keep their last working state; all others are not affected.
             runbook: operator/monitoring/README.md#subnetesdatabaserefuses
+        - alert: SubnetesOvnHasKnownFaults
+          expr: count by (version) (subnetes_ovn_known_fault) > 0
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: OVN {{ "{{" }} $labels.version }} has known faults
+            description: The network works, but these faults weaken the isolation of tenants. SECURITY.md lists them.
+            runbook: operator/monitoring/README.md#subnetesovnhasknownfaults
         - alert: SubnetesRowsContested
           expr: sum by (program) (increase(subnetes_line_heals_total[30m])) > 10
           for: 10m

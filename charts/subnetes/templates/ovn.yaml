@@ -7,18 +7,31 @@
 {{- fail "ovn.databaseSelector: write key or key=value, and separate several by commas, as in pool=system" }}
 {{- end }}
 {{- $ovnImage := .Values.ovn.image | default (printf "subnetes-ovn:%s" .Chart.AppVersion) }}
-{{- if .Values.ovn.version }}
+{{- $hadOvn := "" }}
+{{- with (lookup "apps/v1" "DaemonSet" "subnetes-system" "ovn-central").spec }}
+{{- $hadOvn = (first .template.spec.containers).image | regexFind ":[0-9]+[.][0-9]+[.][0-9]+-[0-9]{2}[.][0-9]{2}" | splitList "-" | last | default "25.03" }}
+{{- end }}
+{{- if .Capabilities.APIVersions.Has "subnetes.io/v1alpha1/NetworkConfig" }}
+{{- with ((lookup "subnetes.io/v1alpha1" "NetworkConfig" "" "default").status).databaseSchema }}
+{{- if has $hadOvn (list "" "25.03") }}
+{{- $hadOvn = ternary "26.03" "25.03" (semverCompare ">=7.18.0" .) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $seesCluster := not (empty (lookup "v1" "Namespace" "" "kube-system")) }}
+{{- $ovnVersion := .Values.ovn.version }}
+{{- if and (not $ovnVersion) (regexMatch ":[0-9]+[.][0-9]+[.][0-9]+$" $ovnImage) }}
+{{- $ovnVersion = $hadOvn | default (ternary "26.03" "" (and $seesCluster (not .Values.ovn.image))) }}
+{{- end }}
+{{- if $ovnVersion }}
 {{- if not (regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(-[0-9]{2}[.][0-9]{2})?$" $ovnImage) }}
 {{- fail "ovn.image does not have the tag of a release, so ovn.version cannot choose its variant: leave ovn.version out" }}
 {{- end }}
-{{- $ovnImage = printf "%s-%v" (regexReplaceAll "-[0-9]{2}[.][0-9]{2}$" $ovnImage "") .Values.ovn.version | trimSuffix "-25.03" }}
+{{- $ovnImage = printf "%s-%v" (regexReplaceAll "-[0-9]{2}[.][0-9]{2}$" $ovnImage "") $ovnVersion | trimSuffix "-25.03" }}
 {{- end }}
-{{- if regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(@|$)" $ovnImage }}
-{{- with (lookup "apps/v1" "DaemonSet" "subnetes-system" "ovn-central").spec }}
-{{- with (first .template.spec.containers).image | regexFind ":[0-9]+[.][0-9]+[.][0-9]+-[0-9]{2}[.][0-9]{2}" | splitList "-" | last }}
-{{- fail (printf "this cluster has OVN %s, whose databases do not go back to 25.03: set ovn.version to %s" . .) }}
-{{- end }}
-{{- end }}
+{{- $hasOldOvn := regexMatch ":[0-9]+[.][0-9]+[.][0-9]+(@|$)" $ovnImage }}
+{{- if and $hasOldOvn $hadOvn (ne $hadOvn "25.03") }}
+{{- fail (printf "this cluster has OVN %s, whose databases do not go back to 25.03: set ovn.version to %s" $hadOvn $hadOvn) }}
 {{- end }}
 {{- $ovnTolerations := .Values.ovn.tolerations | default list }}
 {{- range $node := (lookup "v1" "Node" "" "").items }}

@@ -110,6 +110,14 @@ rules:
       - ovn-keeper
       - ovn-certificates
   - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+    verbs:
+      - get
+    resourceNames:
+      - ovn-central
+  - apiGroups:
       - coordination.k8s.io
     resources:
       - leases

@@ -5,6 +5,7 @@ import { configMaps } from '../../../src/kube/built-in.ts';
 import { databases } from '../../ovn/databases/plan.ts';
 import { type DatabaseRecord, type RecordObject, readRecord, recordRef } from '../../ovn/databases/record.ts';
 import type { Api } from './api.ts';
+import type { ReportedOvn } from './ovn-release.ts';
 
 /** Without plans if the databases are not bundled. */
 export async function databaseRecord(api: Pick<Api, 'find'>): Promise<DatabaseRecord> {
@@ -21,7 +22,7 @@ export function activitiesOf(summaries: DatabaseRecord['summaries']): readonly s
   });
 }
 
-/** The version of OVN_Northbound's schema, as the controller has last reported it. */
-export async function databaseSchema(api: Pick<Api, 'find'>): Promise<string | undefined> {
-  return ((await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined)?.status?.databaseSchema;
+/** What the controller has last reported about OVN. */
+export async function reportedOvn(api: Pick<Api, 'find'>): Promise<ReportedOvn> {
+  return ((await api.find(kinds.NetworkConfig, defaultName)) as NetworkConfig | undefined)?.status ?? {};
 }

@@ -1,5 +1,13 @@
-/** Which release of OVN a cluster runs, and whether the OVN project still maintains it. Pure. */
-import { newInstallationOvnVersion, ovnVersionOf, withoutDigest } from '../../install/ovn-versions.ts';
+/** Which release of OVN a cluster runs, whether the OVN project still maintains it, and what is known about its build. Pure. */
+import { adviceOf, switches } from '../../../src/model/compatibility.ts';
+import { type OvnBuild, ovnBranchOf } from '../../../src/model/ovn-faults.ts';
+import {
+  type BundledOvnVersion,
+  bundledReleases,
+  newInstallationOvnVersion,
+  ovnVersionOf,
+  withoutDigest,
+} from '../../install/ovn-versions.ts';
 import { ovnImageName } from '../../install/ovn-workloads.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 
@@ -13,24 +21,42 @@ export interface OvnRelease {
   readonly bundled: boolean;
 }
 
+/** What the controller has written about OVN into the NetworkConfig's status. Before 0.4.1 it wrote only the schema. */
+export interface ReportedOvn {
+  readonly databaseSchema?: string | undefined;
+  readonly ovnVersion?: string | undefined;
+}
+
 /** The releases by the version of their schema of OVN_Northbound. */
 const releaseOfSchema: Readonly<Record<string, string>> = {
   '7.0.0': '23.03',
   '7.3.0': '24.03',
-  '7.11.0': '25.03',
-  '7.18.0': '26.03',
+  ...Object.fromEntries(Object.entries(bundledReleases).map(([version, { schema }]) => [schema, version])),
+  '7.19.0': '26.09',
 };
 
-/**
- * The release that the databases have, else the one that the image's tag names; `undefined` if neither tells.
- * @param schema the version of OVN_Northbound's schema, as the controller has reported it
- */
-export function ovnReleaseOf({ ovn }: InstallSettings, schema = '', now = new Date()): OvnRelease | undefined {
+/** The release that the databases have, else that of ovn-northd, else the one that the image's tag names; `undefined` if none tells. */
+export function ovnReleaseOf(
+  { ovn }: InstallSettings,
+  { databaseSchema = '', ovnVersion }: ReportedOvn = {},
+  now = new Date(),
+): OvnRelease | undefined {
   const bundled = isBundled(ovn);
-  const version = releaseOfSchema[schema] ?? (bundled ? ovnVersionOf(withoutDigest(ovnImageName(ovn))) : undefined);
+  const version =
+    releaseOfSchema[databaseSchema] ??
+    (ovnVersion && ovnBranchOf(ovnVersion)) ??
+    (bundled ? ovnVersionOf(withoutDigest(ovnImageName(ovn))) : undefined);
   if (version === undefined) return undefined;
   const supportedUntil = endOfSupport(version);
   return { version, supportedUntil, supported: now.toISOString().slice(0, 7) <= supportedUntil, bundled };
+}
+
+/** The build that runs, for the table of faults. Without a report, the build that the settings will install. */
+export function ovnBuildOf(settings: InstallSettings, reported: ReportedOvn = {}): OvnBuild {
+  const branch = ovnReleaseOf(settings, reported)?.version;
+  if (!isBundled(settings.ovn)) return { version: reported.ovnVersion ?? branch };
+  const release = branch === undefined ? undefined : bundledReleases[branch as BundledOvnVersion]?.release;
+  return { version: reported.ovnVersion ?? release ?? branch, image: ovnImageName(settings.ovn) };
 }
 
 /** By OVN's release process, the March release of an even year gets fixes for three years, and any other for one. */
@@ -50,5 +76,5 @@ export function describeRelease(release: OvnRelease): string {
 function upgradeAdvice({ version, bundled }: OvnRelease): string {
   if (!bundled) return 'upgrade your OVN';
   if (version >= newInstallationOvnVersion) return 'upgrade to a release of Subnetes that has a newer one';
-  return `upgrade with "subnetes install --ovn-version ${newInstallationOvnVersion}" (Helm: ovn.version); there is no way back`;
+  return `${adviceOf('ovnVersion', switches.ovnVersion)}; there is no way back`;
 }

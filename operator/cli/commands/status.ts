@@ -18,6 +18,7 @@ import {
 import { type FeatureSummaries, featureViews } from '../../../src/explain/features/index.ts';
 import { daemonSets, deployments, nodes } from '../../../src/kube/built-in.ts';
 import { type KubeList, type KubeObject, type Lease, leases } from '../../../src/kube/index.ts';
+import { ovnFaultWarning } from '../../../src/model/ovn-faults.ts';
 import type { DatabaseLag } from '../../controller/databases/database-lag.ts';
 import { removalName } from '../../install/removal.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
@@ -28,7 +29,7 @@ import { activitiesOf, databaseRecord } from '../cluster/bundled-databases.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
-import { describeRelease, type OvnRelease, ovnReleaseOf } from '../cluster/ovn-release.ts';
+import { describeRelease, type OvnRelease, ovnBuildOf, ovnReleaseOf } from '../cluster/ovn-release.ts';
 import { UsageError } from '../errors.ts';
 import { isIdle, type Rollout, rolloutOf } from '../install/apply.ts';
 import { settingsInForce } from '../install/installed-settings.ts';
@@ -82,6 +83,8 @@ export interface Status extends FeatureSummaries, CheckFields {
   };
   /** Absent if the release is not known. */
   readonly ovn?: OvnRelease | undefined;
+  /** The warning about OVN's known faults. It does not affect `ready`. */
+  readonly ovnFaults?: string | undefined;
   readonly nodesNotReady: readonly { readonly name: string; readonly message: string }[];
   readonly objects: { readonly total: number; readonly notReady: number; readonly expired: number };
   /** The first objects that are not Ready. */
@@ -189,7 +192,9 @@ export async function readStatus(api: Api): Promise<Status> {
     leader: holder || undefined,
     watchProblem,
     database,
-    ovn: ovnReleaseOf(settings ?? {}, database.schema),
+    ovn: ovnReleaseOf(settings ?? {}, listing.config?.status),
+    // Without the settings, the bundled OVN would look like an unpatched one.
+    ovnFaults: settings && ovnFaultWarning(ovnBuildOf(settings, listing.config?.status)),
     ...summaries,
     ...checked,
     nodesNotReady,
@@ -293,6 +298,7 @@ export function screen(status: Status): string {
     ...clusterLines(database.clusters, database.stale?.members),
     ...[...activitiesOf(database.clusters), ...stuck(database.lag)].map((text) => line(false, text, 'warning')),
     ...(status.ovn ? [line(status.ovn.supported, describeRelease(status.ovn), 'warning')] : []),
+    ...(status.ovnFaults === undefined ? [] : [line(false, status.ovnFaults, 'warning')]),
     ...(database.advice === undefined ? [] : [line(false, database.advice, 'warning')]),
     ...[...statusViews, ...statusChecks].flatMap((each) => each.lines(status)),
     ...nodesNotReady.map(({ name, message }) => line(false, `node ${name} is not Ready: ${message}`)),

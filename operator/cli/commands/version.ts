@@ -5,7 +5,7 @@ import { systemNamespace } from '../../../src/api/index.ts';
 import { daemonSets } from '../../../src/kube/built-in.ts';
 import type { DeploymentObject } from '../../../src/kube/objects.ts';
 import { Api, unlessForbidden } from '../cluster/api.ts';
-import { databaseSchema } from '../cluster/bundled-databases.ts';
+import { reportedOvn } from '../cluster/bundled-databases.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { ovnReleaseOf } from '../cluster/ovn-release.ts';
 import { explain } from '../errors.ts';
@@ -26,12 +26,13 @@ export async function version(flags: ClusterFlags & { readonly output: Format })
       // Without a workload the agents may be processes beside the cluster.
       const [process] = agent === undefined ? await agentVersions(api) : [];
       versions.installed = agent?.spec.template.spec.containers[0]?.image ?? process ?? 'nothing';
-      const [settings = {}, schema] = await Promise.all([
+      const [settings = {}, reported] = await Promise.all([
         unlessForbidden(settingsInForce(api)),
-        unlessForbidden(databaseSchema(api)),
+        unlessForbidden(reportedOvn(api)),
       ]);
+      const schema = reported?.databaseSchema;
       const ovn =
-        ovnReleaseOf(settings, schema)?.version ?? (schema && `unknown, with the northbound schema ${schema}`);
+        ovnReleaseOf(settings, reported)?.version ?? (schema && `unknown, with the northbound schema ${schema}`);
       if (ovn) versions.ovn = ovn;
     } finally {
       api.close();

@@ -13,7 +13,7 @@ import { apiServerConfigMap, componentLabel } from '../../install/programs.ts';
 import { type InstallSettings, installs, isBundled, roleOfSettings, splitHostPort } from '../../install/settings.ts';
 import { speakerName } from '../../install/speaker.ts';
 import { Api } from '../cluster/api.ts';
-import { databaseSchema } from '../cluster/bundled-databases.ts';
+import { reportedOvn } from '../cluster/bundled-databases.ts';
 import { type ClusterFacts, type NodeObject, readCluster } from '../cluster/cluster-facts.ts';
 import { type ClusterFlags, connectionOf } from '../cluster/kubeconfig.ts';
 import { controllerReplicas, isDown, isOwn, nodeNames } from '../cluster/node-states.ts';
@@ -34,6 +34,7 @@ import {
   chooseOvn,
   firstOvnVersion,
   type OvnFlags,
+  ovnFaultFindings,
   ovnReleaseFindings,
   ovnVersionFindings,
   placeOf,
@@ -88,7 +89,11 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     refuseForRole(settings, flags);
     refuseUnknownRanges(settings);
     // These objects may be meant for an existing installation, so they have a newer OVN only on request.
-    for (const { level, message } of [...datapathFindings([], settings), ...ovnReleaseFindings({}, settings)])
+    for (const { level, message } of [
+      ...datapathFindings([], settings),
+      ...ovnReleaseFindings({}, settings),
+      ...ovnFaultFindings(settings),
+    ])
       progress(level, message);
     return print(flags, await objects(settings));
   }
@@ -112,7 +117,7 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
     refuseWrongLease(settings);
     refuseWrongResources(settings);
     api.retries.advice = checksumAdvice(facts.nodes, settings);
-    const [installed, schema] = await Promise.all([settingsInForce(api), databaseSchema(api)]);
+    const [installed, reported] = await Promise.all([settingsInForce(api), reportedOvn(api)]);
     const findings = [
       supported,
       ...(flannel?.findings ?? []),
@@ -122,8 +127,9 @@ export async function install(flags: InstallFlags, signal: AbortSignal): Promise
       ...settingsFindings(facts, settings),
       ...placementFindings(facts.nodes, settings),
       ...datapathFindings(facts.nodes, settings),
-      ...ovnReleaseFindings(installed, settings, schema),
-      ...ovnVersionFindings(installed, settings, schema),
+      ...ovnReleaseFindings(installed, settings, reported),
+      ...ovnFaultFindings(settings, reported),
+      ...ovnVersionFindings(installed, settings, reported),
       ...(await helmFindings(api)),
       ...(await heldNamespaceFindings(api)),
       ...(await prometheusFindings(api, settings)),
@@ -215,6 +221,9 @@ async function apply(api: Api, settings: InstallSettings, plan: Plan, signal: Ab
     outcome.ready.map(({ metadata }) => metadata.name),
   );
   if (problem !== undefined) progress('warning', problem);
+  // Before a first installation, no controller had read the version of the user's own OVN.
+  for (const { level, message } of ovnFaultFindings(settings, await reportedOvn(api)))
+    if (!findings.some((each) => each.message === message)) progress(level, message);
   const down = nodes.filter((node) => isOwn(node) && isDown(node));
   if (down.length > 0) progress('warning', `not waited for, because down: ${nodeNames(down)}`);
   const data = {

@@ -1,6 +1,7 @@
 /** Whether OVN and Open vSwitch come along as pods, in which version, and which nodes hold the databases. */
 
 import { foreignLabel, type NetworkConfig } from '../../../src/api/index.ts';
+import { ovnFaultWarning } from '../../../src/model/ovn-faults.ts';
 import { type BundledOvnSettings, defaultOvnImage } from '../../install/ovn.ts';
 import {
   type BundledOvnVersion,
@@ -14,7 +15,7 @@ import { controlPlaneLabel } from '../../install/programs.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 import type { NodeObject } from '../cluster/cluster-facts.ts';
 import { isLinux, isOwn, mayHoldDatabases } from '../cluster/node-states.ts';
-import { describeRelease, ovnReleaseOf } from '../cluster/ovn-release.ts';
+import { describeRelease, ovnBuildOf, ovnReleaseOf, type ReportedOvn } from '../cluster/ovn-release.ts';
 import { UsageError } from '../errors.ts';
 import type { Finding } from './preflight.ts';
 import { imageIn, refuseWrongSelector } from './values.ts';
@@ -123,10 +124,10 @@ function chosenImage(
 export function ovnVersionFindings(
   installed: InstallSettings,
   wanted: InstallSettings,
-  schema?: string,
+  reported?: ReportedOvn,
 ): readonly Finding[] {
   // The image is ahead of the schema during an upgrade. Only the schema tells the version of an image with a tag of its own.
-  const known = [ovnReleaseOf(installed), ovnReleaseOf({}, schema)].flatMap((release) => release?.version ?? []);
+  const known = [ovnReleaseOf(installed), ovnReleaseOf({}, reported)].flatMap((release) => release?.version ?? []);
   const had = known.sort().at(-1);
   const has = ovnReleaseOf(wanted)?.version;
   if (had === undefined || has === undefined || had <= has) return [];
@@ -138,16 +139,22 @@ export function ovnVersionFindings(
 export function ovnReleaseFindings(
   installed: InstallSettings,
   wanted: InstallSettings,
-  schema?: string,
+  reported?: ReportedOvn,
 ): readonly Finding[] {
-  const before = ovnReleaseOf(installed, schema);
-  const after = ovnReleaseOf(wanted);
+  const before = ovnReleaseOf(installed, reported);
+  const after = ovnReleaseOf(wanted, isBundled(wanted.ovn) ? {} : reported);
   if (after === undefined) return [];
   if (before !== undefined && before.version < after.version) {
     const message = `OVN is upgraded from ${before.version} to ${after.version}, and its databases do not go back`;
     return [{ check: 'image', level: 'warning', message }];
   }
   return [{ check: 'image', level: after.supported ? 'ok' : 'warning', message: describeRelease(after) }];
+}
+
+/** The known faults of the OVN that the installation will have. The cluster's report counts unless a bundled image's tag names the version. */
+export function ovnFaultFindings(wanted: InstallSettings, reported?: ReportedOvn): readonly Finding[] {
+  const message = ovnFaultWarning(ovnBuildOf(wanted, ovnReleaseOf(wanted) ? {} : reported));
+  return message === undefined ? [] : [{ check: 'image', level: 'warning', message }];
 }
 
 /**

@@ -12024,6 +12024,10 @@ spec:
                   type: string
                   description: The schema version of OVN_Northbound.
                   maxLength: 63
+                ovnVersion:
+                  type: string
+                  description: The version of ovn-northd, for example 26.03.1.
+                  maxLength: 63
                 encryption:
                   type: object
                   description: The state of encryption between the nodes; absent while it is off.

@@ -4094,6 +4094,10 @@ export interface NetworkConfigStatus {
    */
   readonly databaseSchema?: string;
   /**
+   * The version of ovn-northd, for example 26.03.1.
+   */
+  readonly ovnVersion?: string;
+  /**
    * The state of encryption between the nodes; absent while it is off.
    */
   readonly encryption?: NetworkConfigEncryption;

@@ -1,7 +1,9 @@
 /** The status of FlowExports, from the reports of the selected nodes' agents. */
+
 import type { Verdict } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ownNodes } from '../../model/hybrid/own-nodes.ts';
+import { northboundFeatures } from '../../model/ovn-facts.ts';
 import { verdict } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { flowExportsOfNode, missingVpcs, samplesAcls } from '../../topology/flows/flow-exports.ts';
@@ -37,7 +39,7 @@ const withoutSamples = (world: World<Inputs>): boolean =>
 const tooOld = (world: World<Inputs>): Verdict => ({
   status: 'False',
   reason: 'Unsupported',
-  message: `OVN cannot sample what policies decide: the northbound database has schema ${world.get('Database', 'northbound')?.schema}, without the table Sample. Upgrade to OVN 24.09 or later, or remove content: PolicyDecisions to export traffic.`,
+  message: `OVN cannot sample what policies decide: the northbound database has schema ${world.get('Database', 'northbound')?.schema}, without the table Sample. Upgrade to ${northboundFeatures['acl-samples']}, or remove content: PolicyDecisions to export traffic.`,
 });
 
 interface NodeState {

@@ -1,7 +1,9 @@
 /** Which Subnets are stretched to the fabric by EVPN. One that can't be works on without. */
+
 import type { Inputs } from '../../model/facts.ts';
 import { hybridHasVxlanPort } from '../../model/hybrid/hybrid-overlay.ts';
 import { subnetsOfVni } from '../../model/indexes.ts';
+import { northboundFeatures } from '../../model/ovn-facts.ts';
 import { byAge } from '../../model/precedence.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { evpnPort } from '../../net/evpn.ts';
@@ -22,7 +24,7 @@ export const stretchOf: Derivation<Inputs, { readonly vni?: number; readonly fin
       finding: { reason, message: `${cause} The pods work, but the Subnet is not stretched. ${cure}` },
     });
     if (!features.includes('evpn'))
-      return refusal('Unsupported', 'This OVN has no EVPN.', 'Upgrade to OVN 26.03 or later, or remove evpn.');
+      return refusal('Unsupported', 'This OVN has no EVPN.', `Upgrade to ${northboundFeatures.evpn}, or remove evpn.`);
     if (world.derive(usesVxlan, ''))
       return refusal(
         'Unsupported',

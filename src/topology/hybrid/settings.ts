@@ -1,7 +1,9 @@
 /** Whether the hybrid overlay can be in effect, and with which VNI and port. */
+
 import { type ConditionType, defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { hybridState } from '../../model/hybrid/hybrid-overlay.ts';
+import { northboundFeatures } from '../../model/ovn-facts.ts';
 import type { Finding, ObjectId } from '../../model/verdict.ts';
 import { tunnelPorts } from '../../net/tunnel.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -57,7 +59,7 @@ export const hybridSettings: Derivation<Inputs, Decision> = {
       return refused(
         'Programmed',
         'Unsupported',
-        'This OVN cannot answer ARP for the ranges of foreign nodes, so there is no hybrid overlay. Upgrade to OVN 23.06 or later, or remove spec.hybridOverlay.',
+        `This OVN cannot answer ARP for the ranges of foreign nodes, so there is no hybrid overlay. Upgrade to ${northboundFeatures['acl-tiers']}, or remove spec.hybridOverlay.`,
       );
     const holder = port === tunnelPorts.VXLAN ? holderOfVxlanPort(world) : undefined;
     if (holder === undefined)

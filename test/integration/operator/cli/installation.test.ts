@@ -134,6 +134,7 @@ describe('subnetes install', function () {
     });
     const { stdout } = await runSubnetes(server.kubeconfig, ['status']);
     assert.match(stdout, /^! OVN 25\.03 is out of support.*--ovn-version 26\.03/m);
+    assert.match(stdout, /^! the bundled OVN 25\.03\.0 has known faults: .*CVE-2026-5265/m);
     assert.match(stdout, /^! cluster DNS: Service kube-system\/kube-dns has no ready pod/m);
   });
 

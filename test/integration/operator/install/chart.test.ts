@@ -257,7 +257,7 @@ describe('the Helm chart', function () {
     await run(process.execPath, command.slice(1), { env: { ...own, ...place } });
   }
 
-  it("tolerates the taints of the cluster's database nodes, and refuses values that lose its OVN", async () => {
+  it("tolerates the taints of the cluster's database nodes, installs OVN 26.03, and refuses to go back", async () => {
     const api = await ApiServer.start();
     try {
       const node = (name: string, ...keys: readonly string[]): Manifest => ({
@@ -278,7 +278,7 @@ describe('the Helm chart', function () {
         '--set',
         'crds.enabled=false,ovn.databaseSelector=pool=db',
       ];
-      await helm('install', ...common, '--create-namespace', '--set', 'ovn.version=26.03');
+      await helm('install', ...common, '--create-namespace');
       const keys = await api.kubectl([
         '-n',
         'subnetes-system',
@@ -288,8 +288,10 @@ describe('the Helm chart', function () {
         'jsonpath={..tolerations[*].key}',
       ]);
       assert.deepEqual(keys.match(/dedicated|gpu|unschedulable/g), ['dedicated']);
-      await assert.rejects(helm('upgrade', ...common), /this cluster has OVN 26\.03.*set ovn\.version to 26\.03/);
-      await assert.rejects(helm('upgrade', ...common, '--set', 'ovn.version=25.03'), /this cluster has OVN 26\.03/);
+      await assert.rejects(
+        helm('upgrade', ...common, '--set', 'ovn.version=25.03'),
+        /this cluster has OVN 26\.03.*set ovn\.version to 26\.03/,
+      );
     } finally {
       await api.stop();
     }

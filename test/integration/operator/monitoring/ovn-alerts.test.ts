@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Registry } from 'prom-client';
 import { stringify } from 'yaml';
+import { knownFaultMetric } from '../../../../operator/controller/known-faults.ts';
 import { OvnMetrics } from '../../../../operator/controller/ovn-metrics.ts';
 import { installation, toYaml } from '../../../../operator/install/install.ts';
 import type { Plans } from '../../../../operator/ovn/databases/plan.ts';
@@ -23,6 +24,7 @@ interface State {
   readonly readyReplicas: number;
   readonly certificateAgeDays: number;
   readonly overflowsPerMinute: number;
+  readonly hasKnownFault?: true;
 }
 
 describe('the alerts about OVN and the neighbour table', function () {
@@ -45,7 +47,7 @@ describe('the alerts about OVN and the neighbour table', function () {
     await api?.stop();
   });
 
-  async function metricsIn({ members, readyReplicas, certificateAgeDays }: State): Promise<string> {
+  async function metricsIn({ members, readyReplicas, certificateAgeDays, hasKnownFault }: State): Promise<string> {
     const northbound: Summary = { serves: true, members, activities: [] };
     const data = {
       plans: JSON.stringify({ size: 3 } satisfies Partial<Plans>),
@@ -73,6 +75,8 @@ describe('the alerts about OVN and the neighbour table', function () {
     const tlsFiles = async () => ({ ca: authorities.central.certificate, cert, key });
     const registry = new Registry();
     await new OvnMetrics(registry, { client, tlsFiles, log: silentLog }).refresh();
+    const faults = knownFaultMetric(registry);
+    if (hasKnownFault) faults.set({ fault: 'memory-disclosure', version: '25.03.0' }, 1);
     return registry.metrics();
   }
 
@@ -103,11 +107,9 @@ describe('the alerts about OVN and the neighbour table', function () {
   it('are silent in a sound cluster', () =>
     assertFiring({ members: ['a', 'b', 'c'], readyReplicas: 1, certificateAgeDays: 61, overflowsPerMinute: 0 }, []));
 
-  it('fire for a lost member, a missing issuer, an old certificate and an overflow', () =>
-    assertFiring({ members: ['a', 'b'], readyReplicas: 0, certificateAgeDays: 70, overflowsPerMinute: 1 }, [
-      'DatabaseMemberLost',
-      'OvnDeploymentDown',
-      'CertificateEndsSoon',
-      'NeighbourTableFull',
-    ]));
+  it('fire for a lost member, a missing issuer, an old certificate, an overflow and a known fault', () =>
+    assertFiring(
+      { members: ['a', 'b'], readyReplicas: 0, certificateAgeDays: 70, overflowsPerMinute: 1, hasKnownFault: true },
+      ['OvnHasKnownFaults', 'DatabaseMemberLost', 'OvnDeploymentDown', 'CertificateEndsSoon', 'NeighbourTableFull'],
+    ));
 });

@@ -52,7 +52,8 @@ describe('the bundled databases in "subnetes status"', () => {
   });
 
   it('are out of support after one year, or after three for a long-term release', () => {
-    const isSupported = (schema: string, day: string) => ovnReleaseOf({}, schema, new Date(day))?.supported;
+    const isSupported = (schema: string, day: string) =>
+      ovnReleaseOf({}, { databaseSchema: schema }, new Date(day))?.supported;
     assert.deepEqual([isSupported('7.11.0', '2026-03-31'), isSupported('7.11.0', '2026-04-01')], [true, false]);
     assert.deepEqual([isSupported('7.18.0', '2029-03-31'), isSupported('7.18.0', '2029-04-01')], [true, false]);
     assert.equal(isSupported('99.0.0', '2026-01-01'), undefined);

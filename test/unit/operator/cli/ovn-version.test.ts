@@ -44,7 +44,10 @@ describe('subnetes install --ovn-version', () => {
     assert.deepEqual(findings('subnetes-ovn:0.0.1-26.03', `${usual}-26.03`), []);
     assert.deepEqual(findings(`${usual}-26.03`, 'mine:latest'), []);
     assert.equal(findings(`${usual}-26.03@sha256:0`, usual)[0]?.level, 'error');
-    assert.equal(ovnVersionFindings(bundled('mine:latest'), bundled(), '7.18.0')[0]?.level, 'error');
+    assert.equal(
+      ovnVersionFindings(bundled('mine:latest'), bundled(), { databaseSchema: '7.18.0' })[0]?.level,
+      'error',
+    );
     assert.deepEqual(ovnVersionFindings({}, bundled()), []);
   });
 });

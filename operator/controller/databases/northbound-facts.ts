@@ -1,0 +1,37 @@
+/** Reads from OVN_Northbound which OVN runs, and what it can do. */
+import { allNorthboundFeatures, type DatabaseFacts, type NorthboundFeature } from '../../../src/model/ovn-facts.ts';
+import { compareReleases } from '../../../src/model/releases.ts';
+import type { OvsdbClient } from '../../../src/ovsdb/index.ts';
+
+/** ovn-northd writes its version, the southbound schema's and two counters into this option, as in `26.03.1-21.8.0-84.12`. */
+export function northdVersion(database: OvsdbClient): string | undefined {
+  const [root] = database.replica.table('NB_Global').rows();
+  const text = root?.options instanceof Map ? root.options.get('northd_internal_version') : undefined;
+  return /^\d\d\.\d\d\.\d{1,3}/.exec(String(text))?.[0];
+}
+
+/** What is known of the database while it answers. */
+export function databaseFacts(database: OvsdbClient): DatabaseFacts {
+  const { schema } = database;
+  const [root] = database.replica.table('NB_Global').rows();
+  const has = (table: string, column: string) => schema.tables.get(table)?.columns.has(column) === true;
+  const values = (table: string, column: string) => schema.tables.get(table)?.columns.get(column)?.key.enum ?? [];
+  // For features that no column shows.
+  const isAtLeast = (version: string) => compareReleases(schema.version, version) >= 0;
+  const present: Readonly<Record<NorthboundFeature, boolean>> = {
+    'acl-samples': has('ACL', 'sample_new'),
+    'acl-tiers': has('ACL', 'tier') && values('ACL', 'action').includes('pass'),
+    evpn: isAtLeast('7.18.0'),
+    'ipv6-hash': values('Load_Balancer', 'selection_fields').includes('ipv6_src'),
+    'nat-match': has('NAT', 'match'),
+    'router-affinity': isAtLeast('7.11.0'),
+  };
+  const ovnVersion = northdVersion(database);
+  return {
+    connected: true,
+    schema: schema.version,
+    ...(ovnVersion && { ovnVersion }),
+    root: root?._uuid,
+    features: allNorthboundFeatures.filter((name) => present[name]),
+  };
+}

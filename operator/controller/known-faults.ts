@@ -1,0 +1,69 @@
+/** Warns with an event and a metric while the installation runs on an OVN with known faults. Argo CD and Flux show no other warning. */
+import { Gauge, type Registry } from 'prom-client';
+import { systemNamespace } from '../../src/api/index.ts';
+import { daemonSets } from '../../src/kube/built-in.ts';
+import { type EventRecorder, type KubeClient, KubeError } from '../../src/kube/index.ts';
+import type { DeploymentObject } from '../../src/kube/objects.ts';
+import { faultsOf, ovnFaultWarning } from '../../src/model/ovn-faults.ts';
+import { Stage, type StageContext } from './stage.ts';
+import { warnAbout } from './warnings.ts';
+
+/** The controller may not watch the image of the bundled OVN, and the API server deletes an event after an hour. */
+const REPEAT_MS = 300_000;
+
+export const knownFaultMetric = (registry: Registry): Gauge =>
+  new Gauge({
+    name: 'subnetes_ovn_known_fault',
+    help: 'Has the value 1 for each known fault that the running OVN has or may have. Only the leader reports it',
+    labelNames: ['fault', 'version'],
+    registers: [registry],
+  });
+
+/** The stage. It waits until ovn-northd has written its version. */
+export class KnownFaults {
+  readonly #stage: Stage;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(context: StageContext, events: EventRecorder, registry: Registry) {
+    const gauge = knownFaultMetric(registry);
+    this.#stage = new Stage('known faults', context).add<string | undefined>({
+      kind: 'NetworkConfig',
+      ask: (world) => world.get('Database', 'northbound')?.ovnVersion,
+      calls: (version) => version !== undefined,
+      act: async (key, version) => {
+        const build = { version, image: await bundledImage(context.client) };
+        gauge.reset();
+        for (const { name } of faultsOf(build)) gauge.set({ fault: name, version }, 1);
+        const warning = ovnFaultWarning(build);
+        const config = context.store.world.get('NetworkConfig', key);
+        if (warning !== undefined && config) {
+          const note = `${warning.replace(/^./, (first) => first.toUpperCase())}.`;
+          warnAbout(events, 'NetworkConfig', config.meta, { reason: 'OvnHasKnownFaults', note });
+        }
+        clearTimeout(this.#timer);
+        this.#timer = setTimeout(() => this.#stage.again('NetworkConfig', key), REPEAT_MS).unref();
+        return false;
+      },
+    });
+  }
+
+  activate(): void {
+    this.#stage.activate();
+  }
+
+  stop(): void {
+    this.#stage.stop();
+    clearTimeout(this.#timer);
+  }
+}
+
+/** The image of the bundled OVN; `undefined` with an OVN of the user's own. */
+async function bundledImage(client: KubeClient): Promise<string | undefined> {
+  try {
+    const central = await client.get<DeploymentObject>(daemonSets, { name: 'ovn-central', namespace: systemNamespace });
+    return central.spec.template.spec.containers[0]?.image;
+  } catch (error) {
+    if (error instanceof KubeError && error.notFound) return undefined;
+    throw error;
+  }
+}

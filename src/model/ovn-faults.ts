@@ -1,0 +1,125 @@
+/**
+ * The only table of OVN's known faults that weaken the isolation of tenants. `subnetes install`, `subnetes status`, the chart's notes and the
+ * controller warn from it, and `make generate` writes it into SECURITY.md.
+ */
+import { adviceOf, switches } from './compatibility.ts';
+import { compareReleases } from './releases.ts';
+
+/** A fault of OVN. */
+export interface OvnFault {
+  /** What happens, as a part of a sentence. */
+  readonly effect: string;
+  /** The first release that has it. Absent if 23.03 has it already. */
+  readonly from?: string;
+  /** The first release without it on each branch that got the fix, the oldest first. All later branches have the fix too. */
+  readonly fixedIn?: readonly string[];
+  /** Our patch in tools/ovn-source, and the first release of Subnetes whose build of OVN has all of that patch. */
+  readonly patch?: { readonly file: string; readonly since: string };
+}
+
+/** The keys are the values of a metric's label, so they never change. */
+export const ovnFaults: Readonly<Record<string, OvnFault>> = {
+  'foreign-load-balancer': {
+    effect: "one Vpc's load balancer can take effect in another Vpc",
+    from: '25.09.1',
+    patch: { file: 'northd-group-hash.patch', since: '0.4.0' },
+  },
+  'migration-port-security': {
+    effect: 'a virtual machine can send from any address during a live migration',
+    patch: { file: 'controller-port-security.patch', since: '0.4.1' },
+  },
+  'deleted-load-balancer': {
+    effect: 'a Gateway keeps answering ARP and neighbour solicitations for the address of a deleted Service',
+    from: '23.09.0',
+    patch: { file: 'northd-deleted-load-balancer.patch', since: '0.4.1' },
+  },
+  'memory-disclosure': {
+    effect: "a pod's packets can make ovn-controller disclose its memory (CVE-2026-5265, CVE-2026-5367)",
+    fixedIn: ['24.03.8', '25.03.3', '25.09.3', '26.03.1'],
+  },
+  'solicitation-mac': {
+    effect: 'a pod can forge the MAC address inside an IPv6 neighbour solicitation',
+    fixedIn: ['24.03.8', '25.03.3', '25.09.3', '26.03.0'],
+  },
+};
+
+/** The newest release whose changes were compared with the table. A later one may have fixes, and faults, that the table lacks. */
+export const newestKnownOvn = '26.03.2';
+
+/** From this branch on, the bundled image has our own build. The image of 25.03 has Debian's packages. */
+const firstPatchedBranch = '26.03';
+
+/** What is known about an installation's OVN. */
+export interface OvnBuild {
+  /** Such as `26.03.1`, or `26.03` if only the branch is known. Absent if nothing is known. */
+  readonly version?: string | undefined;
+  /** The image of the bundled OVN. Absent with an OVN of the user's own. */
+  readonly image?: string | undefined;
+}
+
+/** A fault that an OVN has, or may have if its version does not tell. */
+export interface FoundFault {
+  readonly name: string;
+  readonly certain: boolean;
+}
+
+/** The branch of a version: `26.03` for `26.03.1`. */
+export const ovnBranchOf = (version: string): string => version.split('.').slice(0, 2).join('.');
+
+const isAtLeast = (version: string, other: string): boolean => compareReleases(version, other) >= 0;
+
+function isInRelease({ from = '0', fixedIn = [] }: OvnFault, version: string): boolean {
+  const fix = fixedIn.find((each) => ovnBranchOf(each) === ovnBranchOf(version)) ?? fixedIn.at(-1);
+  return isAtLeast(version, from) && (fix === undefined || !isAtLeast(version, fix));
+}
+
+const isOurBuild = ({ version, image }: OvnBuild): boolean =>
+  image !== undefined && version !== undefined && isAtLeast(version, firstPatchedBranch);
+
+/** An image whose tag names no release of Subnetes counts as a copy of the current one. */
+function isPatched({ patch }: OvnFault, build: OvnBuild): boolean {
+  if (!patch || !isOurBuild(build)) return false;
+  const release = /:(\d+\.\d+\.\d+)-\d\d\.\d\d(@|$)/.exec(build.image ?? '')?.[1];
+  return release === undefined || isAtLeast(release, patch.since);
+}
+
+/** The faults of an OVN, in the order of the table. */
+export function faultsOf(build: OvnBuild): readonly FoundFault[] {
+  const { version } = build;
+  return Object.entries(ovnFaults).flatMap(([name, fault]) => {
+    if (version === undefined) return { name, certain: false };
+    if (isPatched(fault, build)) return [];
+    // Of a bare branch, the first and the last possible release.
+    const releases = version === ovnBranchOf(version) ? [`${version}.0`, `${version}.999`] : [version];
+    const affected = releases.filter((release) => isInRelease(fault, release));
+    if (affected.length === 0) return [];
+    return { name, certain: affected.length === releases.length && isAtLeast(newestKnownOvn, version) };
+  });
+}
+
+function fixFor(build: OvnBuild): string {
+  if (build.image === undefined)
+    return "Subnetes cannot see a build's patches: use the bundled OVN, or the newest 26.03 with the patches that SECURITY.md lists";
+  if (isOurBuild(build)) return 'Use the OVN image of this release of Subnetes (Helm: ovn.image)';
+  return `To fix them, ${adviceOf('ovnVersion', switches.ovnVersion)}; there is no way back`;
+}
+
+/** The warning about an OVN, with the fix; `undefined` if it has no known fault. */
+export function ovnFaultWarning(build: OvnBuild): string | undefined {
+  const { version, image } = build;
+  const found = faultsOf(build);
+  if (found.length === 0) return undefined;
+  const effects = (certain: boolean): string =>
+    found.flatMap((fault) => (fault.certain === certain ? ovnFaults[fault.name]!.effect : [])).join('; ');
+  const [sure, unsure] = [effects(true), effects(false)];
+  const subject = `${image === undefined ? 'your own' : 'the bundled'} OVN${version === undefined ? '' : ` ${version}`}`;
+  if (version === undefined)
+    return `the version of ${subject} is not known yet, and OVN without our patches has known faults. "subnetes status" names them once the controller has connected`;
+  if (!isAtLeast(newestKnownOvn, version))
+    return `${subject} is newer than the releases that Subnetes knows, and may still have these faults: ${unsure}. ${fixFor(build)}`;
+  return [
+    `${subject} has known faults: ${sure}`,
+    ...(unsure === '' ? [] : [`Depending on its patch release, also: ${unsure}`]),
+    fixFor(build),
+  ].join('. ');
+}

@@ -1,0 +1,85 @@
+// Which OVN has which known fault, and what the command line says about it.
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { ovnFaultFindings } from '../../../operator/cli/install/ovn-choice.ts';
+import { bundledReleases } from '../../../operator/install/ovn-versions.ts';
+import packageFile from '../../../package.json' with { type: 'json' };
+import { faultsOf, ovnFaults, ovnFaultWarning } from '../../../src/model/ovn-faults.ts';
+
+const image = `subnetes-ovn:${packageFile.version}-26.03`;
+const inRepository = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
+
+/** The first word of each fault's name, with a question mark if it is uncertain. */
+const found = (version: string, image?: string): string =>
+  faultsOf({ version, image })
+    .map(({ name, certain }) => `${name.split('-')[0]}${certain ? '' : '?'}`)
+    .join(' ');
+
+describe('the known faults of OVN', () => {
+  for (const [version, faults] of Object.entries({
+    '23.03.1': 'migration memory solicitation',
+    '23.06.3': 'migration memory solicitation',
+    '23.09.0': 'migration deleted memory solicitation',
+    '24.03.7': 'migration deleted memory solicitation',
+    '24.03.8': 'migration deleted',
+    '24.03.10': 'migration deleted',
+    '24.09.9': 'migration deleted memory solicitation',
+    '25.03.3': 'migration deleted',
+    '25.09.0': 'migration deleted memory solicitation',
+    '25.09.3': 'foreign migration deleted',
+    '26.03.0': 'foreign migration deleted memory',
+    '26.03.2': 'foreign migration deleted',
+    '26.03.3': 'foreign? migration? deleted?',
+    '28.03.0': 'foreign? migration? deleted?',
+    '24.03': 'migration deleted memory? solicitation?',
+    '26.03': 'foreign migration deleted memory?',
+  }))
+    it(`are "${faults}" in a user's own ${version}`, () => assert.equal(found(version), faults));
+
+  it('are absent from our build, however its image is named', () => {
+    for (const name of [image, `r.example:5000/${image}@sha256:0`, 'mine:latest'])
+      assert.equal(ovnFaultWarning({ version: bundledReleases['26.03'].release, image: name }), undefined);
+  });
+
+  it('are in the bundled 25.03, and in the image of a release that lacked a patch', () => {
+    assert.equal(found('25.03.0', 'subnetes-ovn:0.4.1'), 'migration deleted memory solicitation');
+    assert.equal(found('25.03.0', image), found('25.03.0'), 'ovn-northd is not upgraded yet');
+    assert.equal(found('26.03.1', 'subnetes-ovn:0.4.0-26.03'), 'migration deleted');
+    assert.equal(found('26.03.1', 'subnetes-ovn:0.3.0-26.03'), 'foreign migration deleted');
+  });
+
+  it('fit into an event', () => {
+    for (const version of ['25.09.1', '25.09', '28.03.0']) assert.ok(ovnFaultWarning({ version })!.length < 1023);
+  });
+
+  it('name patches that the build applies, and the releases that the lock has', () => {
+    const script = readFileSync(inRepository('tools/ovn-source/compile.sh'), 'utf8');
+    for (const { file } of Object.values(ovnFaults).flatMap(({ patch }) => patch ?? []))
+      assert.ok(existsSync(inRepository(`tools/ovn-source/${file}`)) && script.includes(file), file);
+    const lock = readFileSync(inRepository('tools/lock/inputs.lock'), 'utf8');
+    const locked = (set: string) => new RegExp(`"${set}": .*?"ovn(?:-common)?_([\\d.]+)`).exec(lock)?.[1];
+    assert.deepEqual(
+      [locked('ovn-25.03/amd64'), locked('ovn-sources/source')],
+      Object.values(bundledReleases).map(({ release }) => release),
+      'update bundledReleases in operator/install/ovn-versions.ts, and compare the new release with the table of faults',
+    );
+  });
+});
+
+describe('the warning of subnetes install about OVN', () => {
+  const warning = (...args: Parameters<typeof ovnFaultFindings>) => ovnFaultFindings(...args)[0]?.message ?? '';
+  const old = { databaseSchema: '7.11.0', ovnVersion: '25.03.0' };
+
+  it('is about the bundled version that will run', () => {
+    assert.match(warning({ ovn: { databaseSelector: 'a' } }), /bundled OVN 25\.03\.0 has .*--ovn-version 26\.03/);
+    assert.equal(warning({ ovn: { databaseSelector: 'a', image } }, old), '');
+    assert.match(warning({ ovn: { databaseSelector: 'a', image: 'mine:latest' } }, old), /OVN 25\.03\.0 has/);
+  });
+
+  it("says what is not known about a user's own OVN", () => {
+    assert.match(warning({}), /not known yet/);
+    assert.match(warning({}, { databaseSchema: '7.3.0' }), /OVN 24\.03 has .* Depending on its patch release, also/);
+    assert.match(warning({}, { ovnVersion: '26.03.2' }), /another Vpc.*cannot see a build's patches/);
+    assert.match(warning({}, { ovnVersion: '28.03.0' }), /is newer than .* may still have/);
+  });
+});
