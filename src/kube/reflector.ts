@@ -17,9 +17,10 @@ import type { KubeClient, WatchEvent } from './client.ts';
 import { elapsedMs, type Instant, now } from './elapsed.ts';
 import { KubeError } from './errors.ts';
 import { ObjectCopy } from './object-copy.ts';
+import { listInPages } from './paged-list.ts';
 import { pause } from './pause.ts';
 import type { ReflectorOptions } from './reflector-options.ts';
-import { compareVersions, type KubeList, type KubeObject, type ResourceType } from './resource.ts';
+import { compareVersions, type KubeObject, type ResourceType } from './resource.ts';
 import { withSharedParts } from './shared-parts.ts';
 import { VersionWaiters } from './version-waiters.ts';
 import { EarlyEnd, SessionEnded, Silence, watchEnd } from './watch-end.ts';
@@ -354,34 +355,17 @@ export class Reflector<T extends KubeObject> {
     this.#copy.beginList(this.#doubted);
   }
 
-  /** Lists page by page, from the quorum. */
   async #list(signal: AbortSignal): Promise<void> {
-    const { namespace, fieldSelector, labelSelector } = this.#options;
+    const { namespace, fieldSelector, labelSelector, pageSize: limit = 500 } = this.#options;
+    const selection = { namespace, fieldSelector, labelSelector, limit, signal };
     this.#beginList();
-    let limit: number | undefined = this.#options.pageSize ?? 500;
-    let next: string | undefined;
-    let version: string;
-    for (;;) {
-      const selection = { namespace, fieldSelector, labelSelector, limit, signal };
-      try {
-        const page: KubeList<T> = await this.#client.list<T>(this.type, { ...selection, continue: next });
-        for (const object of page.items) {
-          signal.throwIfAborted();
-          this.#copy.putListed(object);
-        }
-        version = page.resourceVersion;
-        next = page.next;
-      } catch (error) {
-        if (!(error instanceof KubeError && error.gone && next !== undefined)) throw error;
-        // Compacted between two pages: once more, in one piece, which cannot expire.
+    const version = await listInPages<T>(this.#client, this.type, selection, {
+      put: (object) => this.#copy.putListed(object),
+      restart: () => {
         this.#log.info('a paged list expired, listing in one piece', { resource: this.type.plural });
         this.#beginList();
-        limit = undefined;
-        next = undefined;
-        continue;
-      }
-      if (next === undefined) break;
-    }
+      },
+    });
     this.#endOfList(version);
   }
 

@@ -1,0 +1,38 @@
+/** Lists a whole collection page by page, from the quorum. A reflector does that where a WatchList does not work. */
+import type { KubeClient, ListOptions } from './client.ts';
+import { KubeError } from './errors.ts';
+import type { KubeList, KubeObject, ResourceType } from './resource.ts';
+
+/** Takes the objects of a list. */
+export interface ListReceiver<T> {
+  put(object: T): void;
+  /** The pages so far have expired, and the list begins again. */
+  restart(): void;
+}
+
+/** Returns the version of the list. @throws KubeError, or the signal's reason */
+export async function listInPages<T extends KubeObject>(
+  client: KubeClient,
+  type: ResourceType,
+  options: ListOptions,
+  receiver: ListReceiver<T>,
+): Promise<string> {
+  let { limit } = options;
+  for (let next: string | undefined; ; ) {
+    try {
+      const page: KubeList<T> = await client.list<T>(type, { ...options, limit, continue: next });
+      for (const object of page.items) {
+        options.signal?.throwIfAborted();
+        receiver.put(object);
+      }
+      if (page.next === undefined) return page.resourceVersion;
+      next = page.next;
+    } catch (error) {
+      if (!(error instanceof KubeError && error.gone && next !== undefined)) throw error;
+      // Compacted between two pages: once more, in one piece, which cannot expire.
+      receiver.restart();
+      limit = undefined;
+      next = undefined;
+    }
+  }
+}
