@@ -27,9 +27,11 @@ export class IsolatingPolicies {
     const { namespace } = ip.meta;
     const key = presentPodKey(this.#world, ip);
     const pod = this.#world.get('Pod', key);
+    const subnet = this.#world.get('Subnet', ip.spec.subnet);
     const among = (store: Store<Inputs>): readonly string[] => {
       if (pod) store.put('Pod', key, pod);
-      return ipIsolatedBy(store.world, ip, direction).map(([kind, each]) => `${kind}/${each.split('/')[1]}`);
+      if (subnet) store.put('Subnet', ip.spec.subnet, subnet);
+      return ipIsolatedBy(store.world, ip, direction).map(([kind, each]) => `${kind}/${each.split('/').at(-1)}`);
     };
     const known = this.#namespaces.get(namespace);
     const names = known ? among(known.store) : [];
