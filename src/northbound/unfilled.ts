@@ -3,3 +3,7 @@
  * controller has removed it.
  */
 export const unfilledKey = 'subnetes-unfilled';
+
+/** Whether the row of `NB_Global` has that mark. */
+export const isUnfilled = ({ external_ids: ids }: Readonly<Record<string, unknown>>): boolean =>
+  ids instanceof Map && ids.has(unfilledKey);

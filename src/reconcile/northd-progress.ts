@@ -17,6 +17,8 @@ export interface Confirmation {
   readonly repeated: string;
   /** Whether a change needs a confirmation. */
   needed(change: Change): boolean;
+  /** Whether the counter's row shows that the consumer does not start until we have written our rows. */
+  waitsForUs?(row: Readonly<Record<string, unknown>>): boolean;
 }
 
 const raising = ({ table, raised }: Confirmation): Operation => ({
@@ -62,6 +64,8 @@ export class NorthdProgress {
   postponement(changes: readonly Change[]): { readonly request?: Operation } | undefined {
     const awaited = this.#deletions?.awaitedBy(changes);
     if (awaited === undefined || !this.#confirmation) return undefined;
+    // Each side would wait for the other. A consumer that starts later reads only the final rows, and no deletion.
+    if (this.#confirmation.waitsForUs?.(this.#row)) return undefined;
     return this.#counter(this.#confirmation.raised) < awaited ? { request: raising(this.#confirmation) } : {};
   }
 
@@ -123,8 +127,11 @@ export class NorthdProgress {
   }
 
   #counter(column: string): number {
-    for (const row of this.#database.replica.table(this.#confirmation?.table ?? '').rows())
-      return Number(row[column] ?? 0);
-    return 0;
+    return Number(this.#row[column] ?? 0);
+  }
+
+  get #row(): Readonly<Record<string, unknown>> {
+    for (const row of this.#database.replica.table(this.#confirmation?.table ?? '').rows()) return row;
+    return {};
   }
 }

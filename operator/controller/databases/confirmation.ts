@@ -1,5 +1,6 @@
 /** Which changes wait for ovn-northd before their object says Ready. Each confirmation makes every node write to OVN_Southbound. */
 import type { Inputs } from '../../../src/model/facts.ts';
+import { isUnfilled } from '../../../src/northbound/unfilled.ts';
 import type { Change } from '../../../src/reconcile/diff.ts';
 import { splitOwner } from '../../../src/reconcile/line.ts';
 import type { Confirmation } from '../../../src/reconcile/northd-progress.ts';
@@ -10,7 +11,13 @@ import { dnsService } from '../../../src/topology/services/dns-service.ts';
 
 /** ovn-northd repeats `NB_Global.nb_cfg` in `sb_cfg`. */
 export function northdConfirmation(world: World<Inputs>): Confirmation {
-  return { table: 'NB_Global', raised: 'nb_cfg', repeated: 'sb_cfg', needed: (change) => isNeeded(world, change) };
+  return {
+    table: 'NB_Global',
+    raised: 'nb_cfg',
+    repeated: 'sb_cfg',
+    needed: (change) => isNeeded(world, change),
+    waitsForUs: isUnfilled,
+  };
 }
 
 function isNeeded(world: World<Inputs>, { owner, table, kind: change }: Change): boolean {

@@ -1,6 +1,6 @@
 /** Removes the mark of a rebuilt northbound database once the line has written its rows. */
 import type { Log } from '../../../src/log.ts';
-import { unfilledKey } from '../../../src/northbound/unfilled.ts';
+import { isUnfilled, unfilledKey } from '../../../src/northbound/unfilled.ts';
 import type { Operation, OvsdbClient } from '../../../src/ovsdb/index.ts';
 
 /** Milliseconds after the first complete pass. Rows that wait for other rows follow in the next passes. */
@@ -21,10 +21,7 @@ export function fillingReporter({ database, fence, wake, log }: FillingOptions):
   /** The next connection may be to yet another database. */
   let connections = 0;
   database.on('disconnected', () => connections++);
-  const isMarked = (): boolean =>
-    [...database.replica.table('NB_Global').rows()].some(
-      ({ external_ids: ids }) => ids instanceof Map && ids.has(unfilledKey),
-    );
+  const isMarked = (): boolean => [...database.replica.table('NB_Global').rows()].some(isUnfilled);
   const removeMark = async (connection: number): Promise<void> => {
     const operations = await fence();
     if (connection !== connections) return;

@@ -66,6 +66,27 @@ describe('a simulated restore', function () {
     });
 
   for (const restarts of [false, true])
+    it(`of the bundled northbound database from a copy adds the newer rows without ovn-northd${restarts ? ', also with new controllers' : ''}`, async () => {
+      const cluster = new Cluster(1);
+      const { time, northbound } = cluster;
+      await time.run(async () => {
+        cluster.start();
+        await time.sleep(8_000);
+        const copy = northbound.snapshot();
+        cluster.createPod('p1', 'n1');
+        await time.sleep(8_000);
+        if (restarts) for (const program of cluster.programs.slice(0, 2)) cluster.kill(program, 20_000);
+        cluster.restoreNorthbound(copy, false);
+        const mutations = [['external_ids', 'insert', ['map', [[unfilledKey, 'true']]]]];
+        northbound.transact([{ op: 'mutate', table: 'NB_Global', where: [], mutations }]);
+        const isMarked = () => inspect(northbound.rows('NB_Global'), { depth: 5 }).includes(unfilledKey);
+        assert.ok(isMarked());
+        await time.sleep(60_000);
+        assert.deepEqual([isMarked(), cluster.problems()], [false, []]);
+      });
+    });
+
+  for (const restarts of [false, true])
     it(`of an empty database to Open vSwitch connects the pods again${restarts ? ', also when the agent was restarted' : ''}`, async () => {
       const cluster = new Cluster(1);
       const { time, nodes } = cluster;

@@ -1,6 +1,7 @@
 // A whole cluster in one process: the product's controllers and agents as they are, around models of what they talk to.
 
 import { readFileSync } from 'node:fs';
+import { inspect } from 'node:util';
 import { Gauge, Registry } from 'prom-client';
 import { Agent } from '../../../operator/agent/agent.ts';
 import { Controller } from '../../../operator/controller/controller.ts';
@@ -8,6 +9,7 @@ import type { KubeConnection } from '../../../src/kube/index.ts';
 import type { Log } from '../../../src/log.ts';
 import type { Role } from '../../../src/model/role.ts';
 import { sources } from '../../../src/model/sources.ts';
+import { unfilledKey } from '../../../src/northbound/unfilled.ts';
 import { ApiServer, type Snapshot } from './api-server.ts';
 import { findForeignRows, foreignRows, problems, twins } from './checks.ts';
 import type { Host } from './host.ts';
@@ -338,10 +340,11 @@ export class Cluster {
     this.time.after(5 + this.time.random() * 30, settle, this.time.world);
   }
 
-  /** ovn-northd confirms what it has seen, and tells which ports are up. */
+  /** ovn-northd confirms what it has seen, and tells which ports are up. It does not run while a rebuilt database has its mark. */
   #northd(claimed: ReadonlySet<string>): void {
     const { northbound } = this;
     const [root] = northbound.rows('NB_Global').values();
+    if (inspect(root?.external_ids, { depth: 5 }).includes(unfilledKey)) return;
     if (!root) northbound.transact([{ op: 'insert', table: 'NB_Global', row: {} }]);
     else if (root.nb_cfg !== root.sb_cfg)
       northbound.transact([{ op: 'update', table: 'NB_Global', where: [], row: { sb_cfg: root.nb_cfg } }]);
