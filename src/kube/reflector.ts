@@ -471,10 +471,10 @@ export class Reflector<T extends KubeObject> {
 
   /** Learns from the error that ended a session. Returns the milliseconds that the server wants us to wait. */
   #judge(error: unknown): number {
-    const isRoutine = error instanceof Silence || (error instanceof KubeError && error.gone);
-    this.#state.ended(isRoutine ? undefined : error);
     const listing = this.#incomplete && this.#usesWatchList;
     const { relist, noWatchList, isAway, message, isWarning } = watchEnd(error, listing);
+    const isRoutine = noWatchList || error instanceof Silence || (error instanceof KubeError && error.gone);
+    this.#state.ended(isRoutine ? undefined : error);
     if (listing && !isAway) this.#failedWatchLists++;
     if (relist) this.#incomplete = true;
     if (noWatchList) this.#watchList = false;

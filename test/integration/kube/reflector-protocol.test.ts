@@ -119,6 +119,8 @@ describe('the reflector at a scripted server', () => {
           else response.write(added('b', 8));
         },
       });
+      await reflector.synced(patience());
+      assert.equal(reflector.lastError, undefined);
       await recording.until((lines) => lines.includes('put b'));
       assert.deepEqual(recording.lines, ['put a', 'put b']);
       assert.equal(server.requests[2]?.query.get('resourceVersion'), '7');

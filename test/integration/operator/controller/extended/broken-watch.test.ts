@@ -16,7 +16,7 @@ describe('a controller that may no longer watch EndpointSlices', function () {
     ({ rules } = (await bed.bed.kube.api.call('GET', role)) as never);
   });
 
-  after(() => bed?.bed.down());
+  after(() => bed?.down());
 
   const status = (...args: readonly string[]) => runSubnetes(bed.bed.kube.server.kubeconfig, ['status', ...args]);
   const problem = async () => JSON.parse((await status('-o', 'json')).stdout).watchProblem;
