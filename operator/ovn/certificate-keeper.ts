@@ -6,8 +6,9 @@
 
 import { X509Certificate } from 'node:crypto';
 import { systemNamespace } from '../../src/api/group.ts';
+import { Backoff } from '../../src/backoff.ts';
 import { secrets } from '../../src/kube/built-in.ts';
-import { type KubeClient, KubeError, Reflector } from '../../src/kube/index.ts';
+import { isTransient, type KubeClient, KubeError, pause, Reflector } from '../../src/kube/index.ts';
 import type { SecretObject } from '../../src/kube/objects.ts';
 import type { Log } from '../../src/log.ts';
 import type { TlsMaterial } from '../../src/ovsdb/index.ts';
@@ -85,13 +86,25 @@ export class CertificateKeeper {
         });
         // Ended by the signal while certificates are written: the next wait reports it.
         woken.catch(() => {});
-        await this.#keep(signal);
+        await this.#keepWithRetries(signal);
         await woken;
       }
     } finally {
       // Clears the timer.
       wake();
       await reflector.stop();
+    }
+  }
+
+  /** Each attempt reads the Secrets first, so a write whose answer was lost does no harm. */
+  async #keepWithRetries(signal: AbortSignal): Promise<void> {
+    for (const backoff = new Backoff(250, 30_000); ; await pause(backoff.next(), signal)) {
+      try {
+        return await this.#keep(signal);
+      } catch (error) {
+        if (!isTransient(error)) throw error;
+        this.#options.log.warn('the API server is slow or away; trying again', { error: error.message });
+      }
     }
   }
 

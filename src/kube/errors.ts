@@ -83,6 +83,12 @@ export class KubeError extends Error {
   }
 }
 
+/** Whether the same request may succeed later. */
+export const isTransient = (error: unknown): error is KubeError =>
+  error instanceof KubeError &&
+  error.reason !== 'Closed' &&
+  (error.status === 0 || error.status === 429 || error.status >= 500);
+
 /**
  * What a server that is starting or ending answers with 503, before it looks at the request. Only the text tells these answers from a proxy's 503,
  * which may follow the execution. The last one needs the feature StorageVersionAPI.

@@ -22,7 +22,7 @@ export {
   type LeaseTimes,
   leases,
 } from './election.ts';
-export { KubeError, type StatusCause } from './errors.ts';
+export { isTransient, KubeError, type StatusCause } from './errors.ts';
 export { EventRecorder, type EventRecorderOptions, type RecordedEvent, type Regarding } from './events.ts';
 export { KeyedQueue, type KeyedQueueOptions } from './keyed-queue.ts';
 export { microTime } from './micro-time.ts';

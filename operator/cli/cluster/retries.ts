@@ -2,16 +2,10 @@
 
 import { setMaxListeners } from 'node:events';
 import { Backoff } from '../../../src/backoff.ts';
-import { KubeError } from '../../../src/kube/errors.ts';
+import { isTransient } from '../../../src/kube/errors.ts';
 import { pause } from '../../../src/kube/pause.ts';
 import { UsageError } from '../errors.ts';
 import { progress } from '../report.ts';
-
-/** Whether the same request may succeed later. */
-export const isTransient = (error: unknown): error is KubeError =>
-  error instanceof KubeError &&
-  error.reason !== 'Closed' &&
-  (error.status === 0 || error.status === 429 || error.status >= 500);
 
 /** Repeats requests that are safe to repeat. */
 export class Retries {

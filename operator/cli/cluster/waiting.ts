@@ -1,9 +1,9 @@
 /** How the installer waits: it reports progress and known causes at once, and gives up early when waiting can't help. */
 
 import { setTimeout as delay } from 'node:timers/promises';
+import { isTransient } from '../../../src/kube/errors.ts';
 import { UsageError } from '../errors.ts';
 import { print, progress } from '../report.ts';
-import { isTransient } from './retries.ts';
 
 /** Why something is not ready, and what to do about it. */
 export interface Trouble {
