@@ -11,6 +11,9 @@ import { type ImageOptions, writeImageArchive } from './image-archive.ts';
 import { alias, copyPackages, makeRoot } from './image-root.ts';
 import { kubernetesBinary, kubernetesSources } from './kubernetes/build.ts';
 
+/** The image that the examples and the manual name. Its tag does not follow the pinned Kubernetes. */
+export const workloadImage = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0';
+
 /** The images, under the names that upstream's tests use. */
 export interface ContainerImages {
   /** An archive of all of them, for `ctr images import`. */
@@ -121,7 +124,12 @@ async function make(
     const shell: Omit<ImageOptions, 'names'> = { root: tools, command: ['/bin/sh'] };
     await writeImageArchive(archive, [
       { names: [names.pause], root: pause, entrypoint: ['/pause', '-P'] },
-      { names: [names.agnhost], root: tools, entrypoint: ['/agnhost'], command: ['pause'] },
+      {
+        names: [...new Set([names.agnhost, workloadImage])],
+        root: tools,
+        entrypoint: ['/agnhost'],
+        command: ['pause'],
+      },
       { ...shell, names: [names.busybox] },
       { ...shell, names: [names.dns] },
       ...more.map((image) => ({ ...image, root: tools })),

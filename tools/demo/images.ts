@@ -8,13 +8,10 @@ import { corednsBinary } from '../coredns/build.ts';
 import { findProgram } from '../download.ts';
 import { writeImageArchive } from '../image-archive.ts';
 import { alias, copyPrograms, makeRoot } from '../image-root.ts';
-import type { ContainerImages } from '../images.ts';
+import { type ContainerImages, workloadImage } from '../images.ts';
 
 /** Programs of this machine for people who enter a pod. By name, because distributions put them into different packages. */
 const tools = 'bash dash curl dig ping ip ss nc.openbsd iperf3 hostname grep sed cat ls env head seq sleep sort uniq';
-
-/** The image that the examples name. The demo's nodes have a stand-in for it. */
-const workloadImage = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0';
 
 const pause = 'docker.io/library/subnetes-demo-pause:1';
 
