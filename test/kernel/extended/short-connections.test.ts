@@ -87,6 +87,12 @@ describe('a flood of short connections', function () {
     await onNode(
       `sysctl -w net.netfilter.nf_conntrack_tcp_timeout_time_wait=${timeWait} net.netfilter.nf_conntrack_tcp_timeout_close=${close}`,
     );
+    // Each network namespace gets the small size, and only the node's table is under test.
+    const untracked = ['prerouting', 'output'].map(
+      (hook) => `chain ${hook} { type filter hook ${hook} priority raw; notrack; };`,
+    );
+    for (const { from } of [scene.red, scene.outside])
+      await from('nft', [`table inet untracked { ${untracked.join(' ')} }`]);
     for (const name of ['max', 'buckets'])
       await writeFile(`/proc/sys/net/netfilter/nf_conntrack_${name}`, String(size));
   });
