@@ -176,7 +176,7 @@ export function ignoredSwitches({ spec }: Pick<Config, 'spec'>): readonly string
     const entry = entries.find(([each]) => each === name)?.[1];
     if (entry && !entry.setting) return [];
     const fix = entry
-      ? `that switch has a setting of its own. For the new behaviour, ${adviceOf(name, entry)}`
+      ? `that switch has a setting of its own. For the new behaviour, ${adviceOf(name, entry)}. docs/reference/compatibility.md says how to keep the old one`
       : 'this release has no such switch. docs/reference/compatibility.md lists the names';
     return `The entry ${JSON.stringify(name.slice(0, 63))} of spec.compatibility has no effect, because ${fix}.`;
   });
