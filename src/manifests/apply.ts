@@ -83,7 +83,7 @@ export function applied(
   if (stale) return { refusal: { path: `metadata.${stale}`, message: "is not the stored object's: remove it" } };
   const present = defaulted(contentOf(current));
   const { requests, isServerSide, isRecorded, isConfused } = requestsOf(current, manifest, manner, source);
-  if ('message' in requests) return { refusal: requests };
+  if ('message' in requests) return { refusal: requests, ...hiddenValueNote(current, requests) };
   let note = isConfused
     ? 'client-side apply mixes up entries with the same port or name, so this result is uncertain: use --server-side'
     : undefined;
@@ -106,6 +106,12 @@ export function applied(
   const all = note ?? (isRecorded ? undefined : keptNote(current, next, defaulted(contentOf(manifest))));
   return { object: isDeepStrictEqual(next, present) ? current : stored(current, present, next), note: all };
 }
+
+/** The server keeps the `internalTrafficPolicy` of an ExternalName Service, and does not show it. The same value would be no conflict. */
+const hiddenValueNote = ({ spec }: StoredObject, { path }: Violation): { readonly note?: string } =>
+  spec?.type === 'ExternalName' && path === 'spec.internalTrafficPolicy'
+    ? { note: 'the API server does not show the present value of this field, so this result is uncertain' }
+    : {};
 
 /** A manifest from `kubectl get` names the version that it was made of. */
 function staleField(current: StoredObject, { metadata }: ManifestObject): string | undefined {

@@ -138,7 +138,7 @@ const defaults: Readonly<Record<string, Fields | ((value: never) => Fields)>> = 
   StatefulSetPersistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
   StatefulSetUpdateStrategy: (strategy: Fields) =>
     strategy.type ? strategy : { rollingUpdate: {}, ...strategy, type: 'RollingUpdate' },
-  RollingUpdateStatefulSetStrategy: { partition: 0 },
+  RollingUpdateStatefulSetStrategy: { partition: 0, maxUnavailable: 1 },
   Job: (job: ManifestObject) => {
     const { metadata } = job.spec?.template ? (job.spec.template as Partial<ManifestObject>) : job;
     return isZero(job.metadata.labels) ? { ...job, metadata: { ...job.metadata, labels: metadata?.labels } } : job;
