@@ -1,30 +1,27 @@
 /** Events about what no condition of ours can say. */
 
 import type { News } from '../../src/kinds/kind.ts';
-import type { EventRecorder } from '../../src/kube/events.ts';
+import type { EventRecorder, Regarding } from '../../src/kube/events.ts';
 import { apiVersionOf } from '../../src/kube/resource.ts';
 import type { Inputs } from '../../src/model/facts.ts';
 import type { Meta } from '../../src/model/meta.ts';
 import { tooLargeMessage } from '../../src/model/policies/policy-size.ts';
-import { sources } from '../../src/model/sources.ts';
+import { type SourceKind, sources } from '../../src/model/sources.ts';
 import type { StageContext } from './stage.ts';
 import { Stage } from './stage.ts';
 
+/** The reference by which an event names an object of the store. */
+export const regardingOf = (kind: SourceKind, { name, namespace, uid }: Meta): Regarding => ({
+  apiVersion: apiVersionOf(sources[kind].type),
+  kind,
+  name,
+  namespace: namespace || undefined,
+  uid,
+});
+
 /** Records a warning about an object. */
-export function warnAbout(
-  events: EventRecorder,
-  kind: 'NetworkConfig' | 'Pod' | 'NetworkPolicy' | 'VpcClaim',
-  { name, namespace, uid }: Meta,
-  news: News,
-): void {
-  const regarding = {
-    apiVersion: apiVersionOf(sources[kind].type),
-    kind,
-    name,
-    namespace: namespace || undefined,
-    uid,
-  };
-  events.record({ regarding, type: 'Warning', action: 'Reconcile', ...news });
+export function warnAbout(events: EventRecorder, kind: SourceKind, meta: Meta, news: News): void {
+  events.record({ regarding: regardingOf(kind, meta), type: 'Warning', action: 'Reconcile', ...news });
 }
 
 /** The stage that tells the owner of a NetworkPolicy that it is too large. */

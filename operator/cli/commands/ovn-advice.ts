@@ -1,4 +1,5 @@
 /** Tells the admin of a large cluster in `subnetes status` that a newer OVN would be faster. */
+import { compareReleases } from '../../../src/model/releases.ts';
 import { largeClusterOvnVersion } from '../../install/ovn-versions.ts';
 import { type InstallSettings, isBundled } from '../../install/settings.ts';
 
@@ -10,8 +11,7 @@ const manyAddresses = 5000;
 
 /** @param schema the version of OVN_Northbound's */
 export function ovnAdvice(schema: string | undefined, addresses: number, { ovn }: InstallSettings): string | undefined {
-  if (addresses < manyAddresses || !schema || schema.localeCompare(slowSchema, 'en', { numeric: true }) > 0)
-    return undefined;
+  if (addresses < manyAddresses || !schema || compareReleases(schema, slowSchema) > 0) return undefined;
   const cure = isBundled(ovn) ? 'see "The version of OVN" in docs/operate/scale.md' : 'upgrade your OVN';
   return `with ${addresses} IPs, each change of a policy holds up new pods in this OVN, but not in ${largeClusterOvnVersion}: ${cure}`;
 }

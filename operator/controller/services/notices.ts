@@ -1,8 +1,7 @@
 /** Writes the warning events about Services, pods, VirtualMachines and NetworkPolicies, each once for as long as its cause lasts. */
-import { apiVersionOf, type EventRecorder } from '../../../src/kube/index.ts';
+import type { EventRecorder } from '../../../src/kube/index.ts';
 import type { Inputs } from '../../../src/model/facts.ts';
 import { hasFeature } from '../../../src/model/role.ts';
-import { sources } from '../../../src/model/sources.ts';
 import { retentionNotices } from '../../../src/topology/addressing/virtual-machines.ts';
 import {
   bandwidthNotices,
@@ -14,6 +13,7 @@ import {
   serviceNotices,
 } from '../../../src/topology/policies/notices.ts';
 import { type Concern, Stage, type StageContext } from '../stage.ts';
+import { regardingOf } from '../warnings.ts';
 
 type Subject = 'Service' | 'Pod' | 'NetworkPolicy' | 'ClusterNetworkPolicy' | 'VirtualMachine';
 type Notices = readonly Notice[];
@@ -34,14 +34,7 @@ export function noticesStage(context: StageContext, events: EventRecorder): Stag
       const id = `${kind}/${key}`;
       const object: Inputs[Subject] | undefined = world.get(kind, key);
       if (!object) return false;
-      const { name, namespace, uid } = object.meta;
-      const regarding = {
-        apiVersion: apiVersionOf(sources[kind].type),
-        kind,
-        name,
-        namespace: namespace || undefined,
-        uid,
-      };
+      const regarding = regardingOf(kind, object.meta);
       for (const { reason, message } of notices)
         if (!told.get(id)?.includes(message))
           events.record({ regarding, type: 'Warning', action: 'Check', reason, note: message });

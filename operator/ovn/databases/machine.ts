@@ -3,6 +3,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { Backoff } from '../../../src/backoff.ts';
 import type { Log } from '../../../src/log.ts';
+import { compareReleases } from '../../../src/model/releases.ts';
 import { unfilledKey } from '../../../src/northbound/unfilled.ts';
 import { LISTENER_PROBE_MS } from '../timers.ts';
 import { ask, Daemon, raftStateOf } from './daemon.ts';
@@ -152,7 +153,7 @@ export class NodeMachine implements Machine {
     const socket = socketOf(this.#database);
     const own = (JSON.parse(await readFile(schema, 'utf8')) as Versioned).version;
     const served = (await ask<Versioned>(socket, 'get_schema', name)).version;
-    if (own.localeCompare(served, 'en', { numeric: true }) <= 0) return;
+    if (compareReleases(own, served) <= 0) return;
     this.#log.info('converting the database', { from: served, to: own });
     await tool('ovsdb-client', '--timeout=120', 'convert', `unix:${socket}`, schema);
   }
