@@ -8,7 +8,7 @@ import { faultsOf, ovnFaultWarning } from '../../src/model/ovn-faults.ts';
 import { Stage, type StageContext } from './stage.ts';
 import { warnAbout } from './warnings.ts';
 
-/** The controller may not watch the image of the bundled OVN, and the API server deletes an event after an hour. */
+/** The check repeats, because the controller has no permission to watch OVN's DaemonSet, and because the API server deletes an event after an hour. */
 const REPEAT_MS = 300_000;
 
 export const knownFaultMetric = (registry: Registry): Gauge =>
