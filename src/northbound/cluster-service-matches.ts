@@ -4,12 +4,12 @@
  */
 
 import { podSetKey } from '../model/policies/pod-sets.ts';
-import { parseAddress } from '../net/address.ts';
-import { contains } from '../net/cidr.ts';
+import { type Address, parseAddress } from '../net/address.ts';
+import { type Cidr, contains, networkOfOne } from '../net/cidr.ts';
 import { isOn, setsOfPod } from '../topology/policies/pod-set-members.ts';
-import { clusterServices } from '../topology/services/cluster-services.ts';
+import { clusterServices, namesClusterIPs } from '../topology/services/cluster-services.ts';
 import { ipOfBackend } from '../topology/services/service-vpcs.ts';
-import { type Backend, serviceRoutes } from '../topology/services/services.ts';
+import { type Backend, type ServiceRoute, serviceRoutes } from '../topology/services/services.ts';
 import type { MatchPeer, PolicyView, Traffic, TrafficMatch, TrafficPort } from './policy-view.ts';
 import { ipOf } from './rows.ts';
 
@@ -23,13 +23,13 @@ export function clusterServiceMatches(
   { peers, ports }: Traffic,
   own: string,
 ): readonly TrafficMatch[] {
-  const { world, vpc, denies = false } = view;
+  const { world, vpc } = view;
   // Such a rule matches every packet anyway.
   if (peers.length === 0 && ports.length === 0) return [];
   return world.derive(clusterServices, vpc).flatMap(({ key, addresses }) =>
-    world.derive(serviceRoutes, key).flatMap(({ family, protocol, port, cluster }) => {
-      const test = (backend: Backend) => concerns(view, { peers, ports }, protocol, backend);
-      if (cluster.length === 0 || !(denies ? cluster.some(test) : cluster.every(test))) return [];
+    world.derive(serviceRoutes, key).flatMap((route) => {
+      const { family, protocol, port, cluster } = route;
+      if (cluster.length === 0 || !concernsRoute(view, { peers, ports }, route)) return [];
       return addresses
         .filter((text) => parseAddress(text)?.family === family)
         .map((address) => ({
@@ -38,6 +38,45 @@ export function clusterServiceMatches(
         }));
     }),
   );
+}
+
+function concernsRoute(view: PolicyView, traffic: Pick<Traffic, 'peers' | 'ports'>, route: ServiceRoute): boolean {
+  const test = (backend: Backend): boolean => concerns(view, traffic, route.protocol, backend);
+  return view.denies ? route.cluster.some(test) : route.cluster.every(test);
+}
+
+/**
+ * The ClusterIPs that the ordinary match of a rule must leave out, so that only {@link clusterServiceMatches} decides about them. The rule covers
+ * their address and one of their ports, but is not about the endpoints behind that port.
+ */
+export function skippedClusterIPs(view: PolicyView, traffic: Traffic): readonly Cidr[] {
+  const { world, vpc } = view;
+  const { direction, peers, ports } = traffic;
+  if (direction !== 'egress' || peers.length + ports.length === 0) return [];
+  const isMistaken = (route: ServiceRoute): boolean =>
+    (ports.length === 0 || ports.some((port) => port.protocol === route.protocol && isPort(view, port, route))) &&
+    !concernsRoute(view, traffic, route);
+  return world.derive(clusterServices, vpc).flatMap(({ key, addresses }) =>
+    addresses
+      .flatMap((text) => parseAddress(text) ?? [])
+      .filter((address) => coversByChance(view, peers, address))
+      .filter(({ family }) =>
+        world.derive(serviceRoutes, key).some((route) => route.family === family && isMistaken(route)),
+      )
+      .map(networkOfOne),
+  );
+}
+
+/** Whether peers include a ClusterIP without naming it. A rule with the action Deny means every address in its ranges. */
+function coversByChance({ world }: PolicyView, peers: readonly MatchPeer[], address: Address): boolean {
+  const has = (network: Cidr): boolean => contains(network, address);
+  const blocks = peers.flatMap((peer) => ('networks' in peer && peer.networks.some(has) ? peer : []));
+  const isMeant = blocks.some(({ networks, except = [], denies }) => {
+    // Exceptions cut a wide block into pieces, some of which can be small.
+    const written = except.length > 0 ? networks : networks.filter(has);
+    return denies || written.every((network) => namesClusterIPs(world, network));
+  });
+  return peers.length === 0 || (blocks.length > 0 && !isMeant);
 }
 
 /** Whether a rule for egress is about an endpoint. */
@@ -63,7 +102,11 @@ function isPeer({ world }: PolicyView, peer: MatchPeer, { address, pod }: Backen
     .some((each) => each.set === key && isOn(each, networkInterface));
 }
 
-function isPort({ world }: PolicyView, { port, endPort }: TrafficPort, backend: Backend): boolean {
+function isPort(
+  { world }: PolicyView,
+  { port, endPort }: TrafficPort,
+  backend: Pick<Backend, 'port' | 'pod'>,
+): boolean {
   if (port === undefined) return true;
   if (typeof port === 'number') return port <= backend.port && backend.port <= (endPort ?? port);
   const { pod } = backend;

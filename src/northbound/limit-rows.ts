@@ -1,14 +1,17 @@
 /** Limits and marks as `QoS` rows in the switch of a Subnet. OVN gives each row one bucket on a node. */
 
-import { type Family, formatAddress } from '../net/address.ts';
+import type { Inputs } from '../model/facts.ts';
+import type { Family } from '../net/address.ts';
 import { type Cidr, formatCidr } from '../net/cidr.ts';
 import type { PortSpan, Traffic } from '../net/traffic.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { Owner, Row } from '../reconcile/output.ts';
+import type { World } from '../store/store.ts';
 import type { LimitRow } from '../topology/qos/first-match.ts';
 import type { Direction, PortLimits } from '../topology/qos/qos.ts';
+import { peerAddresses } from '../topology/qos/service-peers.ts';
 import type { Slot } from '../topology/qos/slots.ts';
-import { ipOf, type Northbound, row, uuidOf } from './rows.ts';
+import { groupName, ipOf, type Northbound, row, uuidOf } from './rows.ts';
 
 /** `QoS.priority` of the first row of a list; the larger number wins. */
 const FIRST_PRIORITY = 20_000;
@@ -55,7 +58,7 @@ export function limitRows(context: Northbound, limits: PortLimits, place: LimitP
         {
           direction: sides[direction].direction,
           priority: priority - index,
-          match: matchOf(ports, direction, limit.traffic),
+          match: matchOf(ports, direction, limit.traffic, setNames(context, owner)),
           action: new Map(limit.dscp === undefined ? [] : [['dscp', limit.dscp]]),
           bandwidth: bandwidthOf(limit),
         },
@@ -78,15 +81,15 @@ export function bandwidthOf({ bucket }: Pick<LimitRow, 'bucket'>): ReadonlyMap<s
 }
 
 /** The match of a row. ARP is left alone: a pod that sends too much must still be found. */
-function matchOf(ports: string, direction: Direction, traffic: readonly Traffic[]): string {
-  const classes = traffic.map((each) => classMatch(each, sides[direction].peer));
+function matchOf(ports: string, direction: Direction, traffic: readonly Traffic[], setOf: SetName): string {
+  const classes = traffic.map((each) => classMatch(each, sides[direction].peer, setOf));
   const some = classes.length === 1 ? classes[0]! : `(${classes.map((each) => `(${each})`).join(' || ')})`;
   return `${sides[direction].port} == ${ports} && ${some}`;
 }
 
 /** `ip`, or what the packet's peer and destination port must be. */
-function classMatch({ peers, ports }: Traffic, field: 'src' | 'dst'): string {
-  const families = (['ipv4', 'ipv6'] as const).flatMap((family) => familyMatch(peers ?? [], family, field));
+function classMatch({ peers, ports }: Traffic, field: 'src' | 'dst', setOf: SetName): string {
+  const families = (['ipv4', 'ipv6'] as const).flatMap((family) => familyMatch(peers ?? [], family, field, setOf));
   const parts = [
     ...(peers ? [anyOf(families)] : []),
     ...(ports ? [anyOf(ports.map(portMatch))] : []),
@@ -95,16 +98,43 @@ function classMatch({ peers, ports }: Traffic, field: 'src' | 'dst'): string {
   return parts.join(' && ');
 }
 
-function familyMatch(peers: readonly Cidr[], family: Family, field: 'src' | 'dst'): readonly string[] {
-  const own = peers.filter((cidr) => cidr.family === family);
-  const protocol = ipOf(family);
-  if (own.length === 0) return [];
-  if (own.some(({ prefix }) => prefix === 0)) return [protocol];
-  return [`${protocol}.${field} == {${own.map(networkText).join(', ')}}`];
+function familyMatch(peers: readonly Cidr[], family: Family, field: 'src' | 'dst', setOf: SetName): readonly string[] {
+  const key = peerSetKey(peers, family);
+  if (key !== undefined) return [`${ipOf(family)}.${field} == $${setOf(key)}`];
+  return peers.some((cidr) => cidr.family === family) ? [ipOf(family)] : [];
 }
 
-function networkText(cidr: Cidr): string {
-  return cidr.first === cidr.last ? formatAddress({ family: cidr.family, value: cidr.first }) : formatCidr(cidr);
+/** The key of the `Address_Set` for the peers of one family; `undefined` if these are all addresses or none. */
+function peerSetKey(peers: readonly Cidr[], family: Family): string | undefined {
+  const own = peers.filter((cidr) => cidr.family === family);
+  return own.length === 0 || own.some(({ prefix }) => prefix === 0) ? undefined : own.map(formatCidr).sort().join(' ');
+}
+
+type SetName = (key: string) => string;
+
+const setNames =
+  (context: Northbound, owner: Owner): SetName =>
+  (key) =>
+    groupName(uuidOf(context, 'Address_Set', owner, `limits/${key}`));
+
+/** The address sets that an owner's {@link limitRows} refer to. A new Service changes only these, because a changed `QoS` row makes ovn-northd compute everything. */
+export function peerSetRows(
+  context: Northbound,
+  world: World<Inputs>,
+  owner: Owner,
+  subnet: string,
+  lists: readonly PortLimits[],
+): readonly Row[] {
+  const keys = lists
+    .flatMap(({ Ingress, Egress }) => [...Ingress, ...Egress])
+    .flatMap(({ traffic }) => traffic)
+    .flatMap(({ peers = [] }) => (['ipv4', 'ipv6'] as const).flatMap((family) => peerSetKey(peers, family) ?? []));
+  return [...new Set(keys)].map((key) =>
+    row(context, 'Address_Set', owner, `limits/${key}`, {
+      name: setNames(context, owner)(key),
+      addresses: new Set(world.derive(peerAddresses, world.get('Subnet', subnet)?.spec.vpc ?? '', key)),
+    }),
+  );
 }
 
 /** `tcp`, `tcp.dst == 80` or `(tcp.dst >= 80 && tcp.dst <= 90)`. */

@@ -1,7 +1,7 @@
 /** The slots of a Subnet in OVN_Northbound: for each a `Port_Group` that pods join, and its `QoS` rows (docs/decisions/limits.md). */
 
 import type { Inputs } from '../../model/facts.ts';
-import { limitedPortsOf, limitRows, slotGroupOf, slotKey } from '../../northbound/limit-rows.ts';
+import { limitedPortsOf, limitRows, peerSetRows, slotGroupOf, slotKey } from '../../northbound/limit-rows.ts';
 import { limitsPortName } from '../../northbound/names.ts';
 import { hasPodSwitch, podSwitchOf } from '../../northbound/pod-switch.ts';
 import { groupName, map, type Northbound, row } from '../../northbound/rows.ts';
@@ -49,5 +49,7 @@ export function northbound(context: Northbound, world: World<Inputs>, subnet: st
   const contributions = rows
     .filter(({ table }) => table === 'Port_Group')
     .map(({ uuid }) => ({ table: 'Port_Group', row: uuid, column: 'ports', element: anchor.uuid }));
-  return { resolved: true, output: { rows: [anchor, ...rows], contributions } };
+  const lists = counts.map(([profile]) => profileLimits(world, subnet, profile));
+  const sets = peerSetRows(context, world, owner, subnet, lists);
+  return { resolved: true, output: { rows: [anchor, ...rows, ...sets], contributions } };
 }

@@ -8,7 +8,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { parseAddress } from '../../net/address.ts';
-import { contains, formatCidr, parseCidr, without } from '../../net/cidr.ts';
+import { type Cidr, contains, formatCidr, isWithin, parseCidr, without } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { freeAttachment } from '../addressing/attachment-advice.ts';
 import { configOf, hasNodePorts, serviceCidrsIn } from '../addressing/join-network.ts';
@@ -46,6 +46,11 @@ export const clusterServices: Derivation<Inputs, readonly ClusterService[]> = {
     });
   },
 };
+
+/** Whether a rule's range can contain a ClusterIP only on purpose: it is a single address, or a part of the Service range. */
+export const namesClusterIPs = (world: World<Inputs>, range: Cidr): boolean =>
+  range.first === range.last ||
+  (configOf(world)?.spec.serviceCidrs ?? []).some((text) => isWithin(formatCidr(range), text));
 
 /** What is wrong with the list of a Vpc. Entries of the NetworkConfig are never refused: they apply where they can. */
 export function clusterServiceFinding(world: World<Inputs>, vpc: string): Finding | undefined {

@@ -76,6 +76,7 @@ export const formats: readonly Format[] = [
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
       'Logical_Switch_Port.external_ids': 'pods leave the groups that are deleted',
       'Port_Group deleted': 'a set of pods has no group in a Vpc where no policy can meet it',
+      'QoS.match': 'the ranges of a rule are an address set, which also holds Services',
     },
   },
   {
@@ -86,9 +87,15 @@ export const formats: readonly Format[] = [
       'Logical_Router_Policy.match': 'the host DNS of Talos is a node-local destination',
       'Logical_Router_Port.options': 'the MTU of a port on a VLAN leaves no room for the tag',
       'Logical_Switch.other_config': 'the switch of a Subnet gets the routed shortcut',
+      'QoS.match': 'the ranges of a rule are an address set, which also holds Services',
     },
   },
-  { number: 5, installation: '2003c553-25ab-4aa1-bb4c-b72a0ac537b0', moreObjects: [], changes: {} },
+  {
+    number: 5,
+    installation: '2003c553-25ab-4aa1-bb4c-b72a0ac537b0',
+    moreObjects: [],
+    changes: { 'QoS.match': 'the ranges of a rule are an address set, which also holds Services' },
+  },
 ];
 
 const fileOf = ({ number }: Format, name: string): URL => new URL(`format-${number}/${name}`, import.meta.url);

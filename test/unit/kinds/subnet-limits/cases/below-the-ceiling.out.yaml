@@ -124,7 +124,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 5> && ip4.dst == {10.8.0.0/24}
+    match: inport == @<SubnetLimits/web Port_Group 5> && ip4.dst == $<SubnetLimits/web Address_Set>
     action: {}
     bandwidth:
       burst: 2000
@@ -159,7 +159,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 6> && ip4.dst == {10.8.0.0/24}
+    match: inport == @<SubnetLimits/web Port_Group 6> && ip4.dst == $<SubnetLimits/web Address_Set>
     action: {}
     bandwidth:
       burst: 2000
@@ -193,7 +193,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 7> && ip4.dst == {10.8.0.0/24}
+    match: inport == @<SubnetLimits/web Port_Group 7> && ip4.dst == $<SubnetLimits/web Address_Set>
     action: {}
     bandwidth:
       burst: 2000
@@ -227,7 +227,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 8> && ip4.dst == {10.8.0.0/24}
+    match: inport == @<SubnetLimits/web Port_Group 8> && ip4.dst == $<SubnetLimits/web Address_Set>
     action: {}
     bandwidth:
       burst: 2000
@@ -268,5 +268,9 @@ rows:
     bandwidth:
       burst: 2000
       rate: 40000
+  SubnetLimits/web Address_Set:
+    name: <SubnetLimits/web Address_Set>
+    addresses:
+      - 10.8.0.0/24
 reports:
   SubnetLimits/web: nothing to say

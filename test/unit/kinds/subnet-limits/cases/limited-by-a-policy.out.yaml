@@ -14,7 +14,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: to-lport
     priority: 20000
-    match: outport == @<SubnetLimits/web Port_Group 1> && ip4.src == {10.0.0.0/8, 192.0.2.7} && tcp.dst == 443
+    match: outport == @<SubnetLimits/web Port_Group 1> && ip4.src == $<SubnetLimits/web Address_Set 1> && tcp.dst == 443
     action: {}
     bandwidth:
       burst: 50000
@@ -32,7 +32,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 1> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64}) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
+    match: inport == @<SubnetLimits/web Port_Group 1> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
     action:
       dscp: 46
     bandwidth:
@@ -42,7 +42,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 19999
-    match: inport == @<SubnetLimits/web Port_Group 1> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64})
+    match: inport == @<SubnetLimits/web Port_Group 1> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>)
     action: {}
     bandwidth:
       burst: 1000000000
@@ -78,7 +78,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: to-lport
     priority: 20000
-    match: outport == @<SubnetLimits/web Port_Group 2> && ip4.src == {10.0.0.0/8, 192.0.2.7} && tcp.dst == 443
+    match: outport == @<SubnetLimits/web Port_Group 2> && ip4.src == $<SubnetLimits/web Address_Set 1> && tcp.dst == 443
     action: {}
     bandwidth:
       burst: 50000
@@ -96,7 +96,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 2> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64}) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
+    match: inport == @<SubnetLimits/web Port_Group 2> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
     action:
       dscp: 46
     bandwidth:
@@ -106,7 +106,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 19999
-    match: inport == @<SubnetLimits/web Port_Group 2> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64})
+    match: inport == @<SubnetLimits/web Port_Group 2> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>)
     action: {}
     bandwidth:
       burst: 1000000000
@@ -141,7 +141,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: to-lport
     priority: 20000
-    match: outport == @<SubnetLimits/web Port_Group 3> && ip4.src == {10.0.0.0/8, 192.0.2.7} && tcp.dst == 443
+    match: outport == @<SubnetLimits/web Port_Group 3> && ip4.src == $<SubnetLimits/web Address_Set 1> && tcp.dst == 443
     action: {}
     bandwidth:
       burst: 50000
@@ -159,7 +159,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 3> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64}) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
+    match: inport == @<SubnetLimits/web Port_Group 3> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
     action:
       dscp: 46
     bandwidth:
@@ -169,7 +169,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 19999
-    match: inport == @<SubnetLimits/web Port_Group 3> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64})
+    match: inport == @<SubnetLimits/web Port_Group 3> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>)
     action: {}
     bandwidth:
       burst: 1000000000
@@ -204,7 +204,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: to-lport
     priority: 20000
-    match: outport == @<SubnetLimits/web Port_Group 4> && ip4.src == {10.0.0.0/8, 192.0.2.7} && tcp.dst == 443
+    match: outport == @<SubnetLimits/web Port_Group 4> && ip4.src == $<SubnetLimits/web Address_Set 1> && tcp.dst == 443
     action: {}
     bandwidth:
       burst: 50000
@@ -222,7 +222,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 20000
-    match: inport == @<SubnetLimits/web Port_Group 4> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64}) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
+    match: inport == @<SubnetLimits/web Port_Group 4> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>) && ((udp.dst >= 5000 && udp.dst <= 5010) || sctp)
     action:
       dscp: 46
     bandwidth:
@@ -232,7 +232,7 @@ rows:
     in: <Subnet/web Logical_Switch>
     direction: from-lport
     priority: 19999
-    match: inport == @<SubnetLimits/web Port_Group 4> && (ip4.dst == {10.9.0.0/24} || ip6.dst == {fd09::/64})
+    match: inport == @<SubnetLimits/web Port_Group 4> && (ip4.dst == $<SubnetLimits/web Address_Set 2> || ip6.dst == $<SubnetLimits/web Address_Set 3>)
     action: {}
     bandwidth:
       burst: 1000000000
@@ -256,5 +256,18 @@ rows:
     bandwidth:
       burst: 5000
       rate: 10000
+  SubnetLimits/web Address_Set 1:
+    name: <SubnetLimits/web Address_Set 1>
+    addresses:
+      - 10.0.0.0/8
+      - 192.0.2.7/32
+  SubnetLimits/web Address_Set 2:
+    name: <SubnetLimits/web Address_Set 2>
+    addresses:
+      - 10.9.0.0/24
+  SubnetLimits/web Address_Set 3:
+    name: <SubnetLimits/web Address_Set 3>
+    addresses:
+      - fd09::/64
 reports:
   SubnetLimits/web: nothing to say

@@ -1,0 +1,140 @@
+/**
+ * The `cidrs` of a QoS rule, applied to Services. OVN restores a Service's address in a reply before it evaluates `QoS` rows, and no field of the
+ * packet names the endpoint then. So the address of a Service stands for its endpoints (docs/decisions/limits.md).
+ */
+
+import type { Inputs } from '../../model/facts.ts';
+import { compare } from '../../model/precedence.ts';
+import { byService, entriesOf } from '../../model/service-shards.ts';
+import { type Address, bitsOf, parseAddress } from '../../net/address.ts';
+import { type Cidr, contains, formatCidr, networkOfOne, overlaps, parseCidrs, without } from '../../net/cidr.ts';
+import { getOrCreate } from '../../store/get-or-create.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { serviceCidrsIn } from '../addressing/join-network.ts';
+import { clusterServices, namesClusterIPs } from '../services/cluster-services.ts';
+import { serviceInVpcs } from '../services/service-vpcs.ts';
+
+/** A ClusterIP, or an address from a LoadBalancerIPPool. */
+interface ServiceAddress {
+  readonly address: Address;
+  readonly isClusterIP: boolean;
+  /** For each endpoint the smallest range around it that any rule names, or else all addresses. A rollout seldom changes this list. */
+  readonly endpoints: readonly Cidr[];
+}
+
+/** The ranges of all rules, and their prefix lengths in descending order. */
+const namedRanges: Derivation<Inputs, { readonly texts: ReadonlySet<string>; readonly prefixes: readonly number[] }> = {
+  name: 'rangesOfQoSRules',
+  compute(world) {
+    const rules = world.all('QoSPolicy').flatMap((key) => world.get('QoSPolicy', key)?.spec.rules ?? []);
+    const ranges = rules.flatMap(({ cidrs }) => parseCidrs(cidrs));
+    const prefixes = [...new Set(ranges.map(({ prefix }) => prefix))].sort((a, b) => b - a);
+    return { texts: new Set(ranges.map(formatCidr)), prefixes };
+  },
+};
+
+function networkAround({ family, value }: Address, prefix: number): Cidr {
+  const hosts = (1n << BigInt(bitsOf(family) - prefix)) - 1n;
+  return { family, first: value & ~hosts, last: value | hosts, prefix };
+}
+
+function namedRangeAround(world: World<Inputs>, address: Address): Cidr {
+  const { texts, prefixes } = world.derive(namedRanges, '');
+  const isNamed = (prefix: number): boolean =>
+    prefix <= bitsOf(address.family) && texts.has(formatCidr(networkAround(address, prefix)));
+  return networkAround(address, prefixes.find(isNamed) ?? 0);
+}
+
+/** The addresses of a Service that have endpoints, and the Vpcs in which OVN balances them. */
+const addressesOf: Derivation<
+  Inputs,
+  { readonly vpcs: readonly string[]; readonly addresses: readonly ServiceAddress[] }
+> = {
+  name: 'serviceAddressesForQoS',
+  compute(world, key) {
+    const { clusterIPs = [], ingressIPs = [], pooled = false } = world.get('Service', key) ?? {};
+    const places = world.derive(serviceInVpcs, key);
+    const backends = places.flatMap(({ routes }) => routes.flatMap(({ cluster }) => cluster));
+    const around = [...new Set(backends.map(({ address }) => address))].map((text) =>
+      formatCidr(namedRangeAround(world, parseAddress(text)!)),
+    );
+    const ranges = parseCidrs([...new Set(around)].sort(compare));
+    // Other external addresses can belong to a node or another host, which has traffic of its own.
+    const addresses = [...clusterIPs, ...(pooled ? ingressIPs : [])].flatMap((text) => {
+      const address = parseAddress(text);
+      const endpoints = ranges.filter(({ family }) => family === address?.family);
+      return address && endpoints.length > 0 ? { address, isClusterIP: clusterIPs.includes(text), endpoints } : [];
+    });
+    return { vpcs: places.map(({ vpc }) => vpc), addresses };
+  },
+};
+
+const allServices = byService('servicesForQoS', (world: World<Inputs>, key) => world.derive(addressesOf, key));
+
+const servicesByVpc: Derivation<Inputs, ReadonlyMap<string, readonly ServiceAddress[]>> = {
+  name: 'serviceAddressesByVpc',
+  compute(world) {
+    const found = new Map<string, ServiceAddress[]>();
+    for (const [, { vpcs, addresses }] of entriesOf(world.derive(allServices, '')))
+      for (const vpc of vpcs) getOrCreate(found, vpc, () => []).push(...addresses);
+    return found;
+  },
+};
+
+/** The addresses of Services that a Vpc's pods may meet, each once. Where the whole Service range is reserved, these include every ClusterIP. */
+const addressesIn: Derivation<Inputs, readonly ServiceAddress[]> = {
+  name: 'serviceAddressesInVpc',
+  compute(world, vpc) {
+    const others =
+      serviceCidrsIn(world, vpc).length > 0
+        ? entriesOf(world.derive(allServices, '')).map(([, service]) => service)
+        : world.derive(clusterServices, vpc).map(({ key }) => world.derive(addressesOf, key));
+    const foreign = others.flatMap(({ vpcs, addresses }) =>
+      vpcs.includes(vpc) ? [] : addresses.filter(({ isClusterIP }) => isClusterIP),
+    );
+    const merged = new Map<string, ServiceAddress>();
+    for (const each of [...(world.derive(servicesByVpc, '').get(vpc) ?? []), ...foreign]) {
+      const key = `${each.address.family}/${each.address.value}`;
+      merged.set(key, { ...each, endpoints: [...(merged.get(key)?.endpoints ?? []), ...each.endpoints] });
+    }
+    return [...merged.values()];
+  },
+};
+
+/**
+ * The addresses that a rule's ranges match in a Vpc. They include a Service if all its endpoints are in the ranges, and leave it out if none is.
+ * @param ranges CIDRs of one family, with spaces between them
+ */
+export const peerAddresses: Derivation<Inputs, readonly string[], [vpc: string, ranges: string]> = {
+  name: 'peerAddresses',
+  compute(world, vpc, ranges) {
+    const peers = parseCidrs(ranges.split(' '));
+    const isPeer = (inner: Cidr): boolean => peers.some((peer) => peer.prefix <= inner.prefix && overlaps(peer, inner));
+    const explicit = peers.filter((peer) => namesClusterIPs(world, peer));
+    const [added, removed, inside, outside]: [Address[], Address[], Address[], Address[]] = [[], [], [], []];
+    for (const { address, endpoints } of world.derive(addressesIn, vpc)) {
+      const has = (range: Cidr): boolean => contains(range, address);
+      if (peers.some(has)) (endpoints.some(isPeer) || explicit.some(has) ? inside : removed).push(address);
+      else (endpoints.every(isPeer) ? added : outside).push(address);
+    }
+    const reserved = parseCidrs(serviceCidrsIn(world, vpc));
+    const holes = widen(removed, [...inside, ...added], reserved);
+    const further = widen(added, [...outside, ...removed], reserved);
+    return [...peers.flatMap((peer) => without(peer, holes)), ...further].map(formatCidr).sort(compare);
+  },
+};
+
+/** Few networks that hold all `wanted` addresses and no `unwanted` one. Further addresses are included only inside the `reserved` ranges. */
+function widen(wanted: readonly Address[], unwanted: readonly Address[], reserved: readonly Cidr[]): readonly Cidr[] {
+  const single = wanted.filter((address) => !reserved.some((range) => contains(range, address)));
+  return [...single.map(networkOfOne), ...reserved.flatMap((range) => bisect(range, wanted, unwanted))];
+}
+
+function bisect(range: Cidr, wanted: readonly Address[], unwanted: readonly Address[]): readonly Cidr[] {
+  const ours = wanted.filter((address) => contains(range, address));
+  if (ours.length === 0) return [];
+  const others = unwanted.filter((address) => contains(range, address));
+  if (others.length === 0) return [range];
+  const { family, first, last, prefix } = range;
+  return [first, last].flatMap((value) => bisect(networkAround({ family, value }, prefix + 1), ours, others));
+}

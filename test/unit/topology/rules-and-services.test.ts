@@ -1,0 +1,119 @@
+// Rules that see the address of a Service where the user has written the addresses of its endpoints.
+import assert from 'node:assert/strict';
+import { isInRanges, parseCidrs } from '../../../src/net/cidr.ts';
+import { campus, History } from '../../support/topology/history.ts';
+
+const service = (key: string, clusterIP: string, endpoints: readonly string[], more = ''): readonly string[] => [
+  `Service ${key} {clusterIPs: ["${clusterIP}"], ports: [{port: 443}], ${more}}`,
+  `EndpointSlice ${key} with {labels: {kubernetes.io/service-name: ${key.split('/')[1]}}, addressType: IPv${clusterIP.includes(':') ? 6 : 4},
+    ports: [{port: 6443}], endpoints: ${JSON.stringify(endpoints.map((address) => ({ addresses: [address] })))}}`,
+];
+
+const start = (): History =>
+  History.of(
+    ...campus,
+    'Namespace shop',
+    'Namespace red',
+    'Vpc red {clusterServices: [{namespace: shop, name: api}, {namespace: shop, name: api6}]}',
+    'Subnet red {vpc: red, cidrs: [10.1.0.0/24, "fd01::/64"], namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: red}}}',
+    'Pod shop/client {nodeName: n1}',
+    'Pod red/client {nodeName: n1}',
+    ...service('shop/api', '10.96.0.1', ['172.30.0.11']),
+    ...service('shop/api6', 'fd96::1', ['fd30::11']),
+    ...service('shop/web', '10.96.7.7', ['10.244.0.50', '10.244.1.50']),
+    ...service('red/web', '10.96.7.8', ['10.1.0.50']),
+  );
+
+describe("a QoS rule's cidrs", () => {
+  const policy = (namespace: string, cidr: string) =>
+    `QoSPolicy ${namespace}/slow {podSelector: {}, rules: [{name: some, direction: Ingress, cidrs: ["${cidr}"], rate: 1M}]}`;
+  const rangesIn = (history: History, subnet = 'default') =>
+    history
+      .rows(`SubnetLimits/${subnet}`, 'Address_Set')
+      .flatMap(({ columns }) => parseCidrs([...(columns.addresses as ReadonlySet<string>)]));
+  const addresses = ['10.96.0.1', '10.96.7.7', '10.96.7.8', 'fd96::1', '10.244.0.50'];
+
+  for (const [what, namespace, cidr, expected] of [
+    ['match a Service with all endpoints in them', 'shop', '10.244.0.0/16', ['10.96.7.7', '10.244.0.50']],
+    ['do not match one with only some', 'shop', '10.244.0.0/24', ['10.244.0.50']],
+    [
+      'leave out a ClusterIP whose endpoints are elsewhere',
+      'shop',
+      '10.0.0.0/8',
+      ['10.96.7.7', '10.96.7.8', '10.244.0.50'],
+    ],
+    ['match a ClusterIP that they name', 'shop', '10.96.0.0/24', ['10.96.0.1']],
+    ['match in IPv6', 'shop', 'fd30::/64', ['fd96::1']],
+    ["match a private Vpc's own Service", 'red', '10.1.0.0/24', ['10.96.7.8']],
+    ['match its clusterServices', 'red', '172.30.0.11/32', ['10.96.0.1']],
+    ['ignore Services that it cannot use', 'red', '10.244.0.0/16', ['10.244.0.50']],
+  ] as const)
+    it(what, () => {
+      const ranges = rangesIn(start().apply(policy(namespace, cidr)), namespace === 'red' ? 'red' : 'default');
+      assert.deepEqual(
+        addresses.filter((address) => isInRanges(ranges, address)),
+        expected,
+      );
+    });
+
+  it('match an address from a pool', () => {
+    const history = start()
+      .remove('LoadBalancerIPPool/campus')
+      .apply(
+        'LoadBalancerIPPool public {cidrs: [203.0.113.0/28]}',
+        policy('shop', '10.244.0.0/16'),
+        ...service('shop/front', '10.96.9.9', ['10.244.0.50'], 'type: LoadBalancer'),
+      );
+    assert.ok(isInRanges(rangesIn(history), history.says('Service/shop/front')));
+  });
+
+  it('need few networks and no other QoS row for many Services', () => {
+    const before = start().apply(policy('shop', '10.244.0.0/16'));
+    const after = before.apply(
+      ...Array.from({ length: 100 }, (_, at) => service(`shop/s${at}`, `10.96.${at * 2}.9`, ['10.244.0.50'])).flat(),
+    );
+    assert.ok(rangesIn(after).length < 20);
+    assert.deepEqual(after.rows('SubnetLimits/default', 'QoS'), before.rows('SubnetLimits/default', 'QoS'));
+  });
+});
+
+describe('an egress rule covers the ClusterIP of a Service in clusterServices', () => {
+  const policy = (rule: string) =>
+    `NetworkPolicy red/out {podSelector: {}, policyTypes: [Egress], egress: [{${rule}}]}`;
+  const block = (fields: string) => policy(`to: [{ipBlock: {${fields}}}]`);
+  const cluster = (action: string) =>
+    `ClusterNetworkPolicy out {tier: Admin, priority: 1, subject: {namespaces: {matchLabels: {kubernetes.io/metadata.name: red}}}, egress: [{action: ${action}, to: [{networks: [10.0.0.0/8]}]}]}`;
+  const covers = (match: string, address: string): boolean =>
+    /&& ip( |$)/.test(match) ||
+    match.includes(`== ${address} `) ||
+    isInRanges(parseCidrs(match.match(/[\da-f.:]+\/\d+/g) ?? []), address);
+
+  for (const [what, object, expected] of [
+    ['not if it excepts the endpoint', block('cidr: 0.0.0.0/0, except: [172.16.0.0/12]'), []],
+    ['not in IPv6 either', block('cidr: "::/0", except: ["fd30::/64"]'), []],
+    ['not if it excepts another ClusterIP too', block('cidr: 0.0.0.0/0, except: [172.16.0.0/12, 10.96.0.10/32]'), []],
+    ["not by the Service's port", policy('ports: [{port: 443}]'), []],
+    [
+      'not in a SecurityGroup',
+      'SecurityGroup red/out {podSelector: {}, egress: [{name: out, peers: [{cidr: 10.0.0.0/8}]}]}',
+      [],
+    ],
+    ['not with Accept', cluster('Accept'), []],
+    ['not with Pass', cluster('Pass'), []],
+    ['with Deny', cluster('Deny'), ['10.96.0.1']],
+    ['if it covers the endpoint', block('cidr: 0.0.0.0/0'), ['10.96.0.1']],
+    ['if it names the ClusterIP', block('cidr: 10.96.0.1/32'), ['10.96.0.1']],
+    ['if it names the Service range', block('cidr: 10.96.0.0/16'), ['10.96.0.1']],
+  ] as const)
+    it(what, () => {
+      const matches = start()
+        .apply(object)
+        .rows(object.split(' ', 2).join('/'), 'ACL')
+        .map(({ columns }) => String(columns.match));
+      assert.ok(matches.length > 0, 'the rule has ACLs');
+      assert.deepEqual(
+        ['10.96.0.1', 'fd96::1'].filter((address) => matches.some((match) => covers(match, address))),
+        expected,
+      );
+    });
+});
