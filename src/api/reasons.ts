@@ -288,10 +288,10 @@ export const reasonEntries = [
     reason: 'QuotaExceeded',
     type: 'Accepted',
     status: 'False',
-    kinds: ['IP', 'MirrorSession', 'VpcClaim'],
+    kinds: ['Vpc', 'IP', 'MirrorSession', 'VpcClaim'],
     endedBy: 'person',
     meaning:
-      'The namespace has reached a limit that the network admin set, such as limits.addressesPerNamespace of a Subnet.',
+      'The namespace has reached a limit that the network admin set, such as limits.addressesPerNamespace of a Subnet. For a Vpc, the clients of platformAccess run on too many nodes.',
     cure: 'Delete unused objects in the namespace, or ask the network admin to raise the limit.',
   },
   {
@@ -378,10 +378,10 @@ export const reasonEntries = [
     reason: 'NotAttached',
     type: 'Accepted',
     status: 'False',
-    kinds: ['Subnet', 'NetworkConfig'],
+    kinds: ['Vpc', 'Subnet', 'NetworkConfig'],
     endedBy: 'person',
     meaning:
-      'The Vpc is not connected to the nodes (it has no nodeAttachment), but one of its Subnets needs that connection. A Subnet needs the connection if its traffic leaves through the nodes without SNAT (egress.mode Distributed with snat: Disabled). If the NetworkConfig names a Subnet in hybridOverlay.subnet, that Subnet needs both the connection to the nodes and an IPv4 range.',
+      'The Vpc is not connected to the nodes (it has no nodeAttachment), but one of its Subnets needs that connection. A Subnet needs the connection if its traffic leaves through the nodes without SNAT (egress.mode Distributed with snat: Disabled). If the NetworkConfig names a Subnet in hybridOverlay.subnet, that Subnet needs both the connection to the nodes and an IPv4 range. A Vpc with platformAccess needs the default Vpc to have that connection.',
     cure: 'Add nodeAttachment to the Vpc, or choose another egress.mode or hybridOverlay.subnet.',
   },
   {

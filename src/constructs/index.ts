@@ -129,8 +129,10 @@ export {
   type SubnetVirtualIPsProps,
 } from './subnet.ts';
 export {
+  type PlatformClientProps,
   Vpc,
   type VpcNodeAttachmentProps,
+  type VpcPlatformAccessProps,
   type VpcPolicyRouteProps,
   type VpcProps,
   type VpcSharedServiceProps,
@@ -156,6 +158,7 @@ export {
   type VpcClassGatewayProps,
   type VpcClassGrantsProps,
   type VpcClassLimitsProps,
+  type VpcClassPlatformAccessProps,
   type VpcClassProps,
   type VpcClassRangeProps,
   type VpcClassSharedServicesProps,

@@ -40,7 +40,7 @@ export interface VpcClassSpecProps {
    */
   readonly sharedVpc?: Vpc | string;
   /**
-   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
+   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets. With vpc.platformAccess, list the clients' Subnet here to let them reach the Subnets that a team has restricted with its own allowFrom.
    */
   readonly allowFrom?: readonly SubnetPeerProps[];
   /**
@@ -94,6 +94,10 @@ export interface VpcClassLimitsProps {
  */
 export interface VpcClassVpcProps {
   /**
+   * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to every team's pods, virtual machines and Services. It covers the Subnets within spec.ranges, and not those whose CIDRs a team chose itself.
+   */
+  readonly platformAccess?: VpcClassPlatformAccessProps;
+  /**
    * The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
@@ -105,6 +109,34 @@ export interface VpcClassVpcProps {
    * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
+}
+
+/**
+ * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to every team's pods, virtual machines and Services. It covers the Subnets within spec.ranges, and not those whose CIDRs a team chose itself.
+ */
+export interface VpcClassPlatformAccessProps {
+  /**
+   * The pods that may connect. They must run in the cluster's default Vpc, without hostNetwork. If several entries select a pod, their ports add up.
+   */
+  readonly clients: readonly PlatformClientProps[];
+}
+
+/**
+ * Some client pods, and the ports that they may use.
+ */
+export interface PlatformClientProps {
+  /**
+   * Selects the namespaces of the clients. Select them by kubernetes.io/metadata.name, because whoever can label a namespace could add any other label.
+   */
+  readonly namespaceSelector: LabelSelector;
+  /**
+   * Selects the clients among the pods of these namespaces. The default is all pods.
+   */
+  readonly podSelector?: LabelSelector;
+  /**
+   * The ports of the Vpc's pods to which these clients may connect. For a Service, that is its targetPort. The default is every protocol and port.
+   */
+  readonly ports?: readonly PortRange[];
 }
 
 /**

@@ -30,6 +30,10 @@ export interface VpcSpecProps {
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
+   * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to this Vpc's pods, virtual machines and Services at their own addresses. The Vpc's pods can only reply. The ranges of its Subnets must be unique in the cluster. If omitted, there is no such access.
+   */
+  readonly platformAccess?: VpcPlatformAccessProps;
+  /**
    * Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
    */
   readonly multicast?: 'Flooded' | 'Joined';
@@ -127,6 +131,38 @@ export interface VpcPolicyRouteProps {
    * The routers to which matching packets are sent, if the action is Reroute.
    */
   readonly nextHops?: readonly string[];
+}
+
+/**
+ * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to this Vpc's pods, virtual machines and Services at their own addresses. The Vpc's pods can only reply. The ranges of its Subnets must be unique in the cluster. If omitted, there is no such access.
+ */
+export interface VpcPlatformAccessProps {
+  /**
+   * The pods that may connect. They must run in the cluster's default Vpc, without hostNetwork. If several entries select a pod, their ports add up.
+   */
+  readonly clients: readonly PlatformClientProps[];
+  /**
+   * The Subnets of this Vpc that the clients reach. The default is all its overlay Subnets.
+   */
+  readonly subnets?: readonly string[];
+}
+
+/**
+ * Some client pods, and the ports that they may use.
+ */
+export interface PlatformClientProps {
+  /**
+   * Selects the namespaces of the clients. Select them by kubernetes.io/metadata.name, because whoever can label a namespace could add any other label.
+   */
+  readonly namespaceSelector: LabelSelector;
+  /**
+   * Selects the clients among the pods of these namespaces. The default is all pods.
+   */
+  readonly podSelector?: LabelSelector;
+  /**
+   * The ports of the Vpc's pods to which these clients may connect. For a Service, that is its targetPort. The default is every protocol and port.
+   */
+  readonly ports?: readonly PortRange[];
 }
 
 /**

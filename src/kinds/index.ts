@@ -20,6 +20,8 @@ import { nodeFlows } from './node-flows/index.ts';
 import { nodeKey } from './node-key/index.ts';
 import { nodeNames } from './node-names/index.ts';
 import { nodeNetwork } from './node-network/index.ts';
+import { platformLink } from './platform-link/index.ts';
+import { platformRouters } from './platform-routers/index.ts';
 import { podSet } from './pod-set/index.ts';
 import { providerNetwork } from './provider-network/index.ts';
 import { qosPolicy } from './qos-policy/index.ts';
@@ -70,6 +72,8 @@ const kubernetesKinds: readonly ReadOnlyKind[] = [
   networkPolicy,
   clusterNetworkPolicy,
   nodeAccess,
+  platformRouters,
+  platformLink,
   hostPorts,
   subnetLimits,
 ];

@@ -47,6 +47,8 @@ export const ipsOfMachine = indexName('IP by virtual machine');
 export const migratingIPs = indexName('migrating IP by Subnet');
 /** IPs by the Subnet that they name. */
 export const ipsOfSubnet = indexName('IP by Subnet');
+/** The Vpcs with `platformAccess`, under the empty value. */
+export const vpcsWithPlatformAccess = indexName('Vpc with platformAccess');
 /** IPs by Subnet and namespace: one tenant's share of a Subnet. */
 export const ipsOfShare = indexName<[subnet: string, namespace: string]>('IP by Subnet and namespace');
 /** The same for virtual IPs alone. */
@@ -400,6 +402,7 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'Service',
     values: (service: Inputs['Service'], key: string) => (isBalanced(service) ? [shardOf(key)] : []),
   },
+  { name: vpcsWithPlatformAccess, kind: 'Vpc', values: ({ spec }: Inputs['Vpc']) => (spec.platformAccess ? [''] : []) },
   {
     name: servicesByNodePort,
     kind: 'Service',

@@ -44,6 +44,8 @@ export const northboundFeatures = {
   'ipv6-hash': undefined,
   /** `NAT.match`. */
   'nat-match': undefined,
+  /** `Logical_Router_Policy.output_port`, and chains of policies. */
+  'policy-ports': 'OVN 26.03 or later',
   /** `affinity_timeout` on a router with the userspace datapath. */
   'router-affinity': undefined,
 } as const;

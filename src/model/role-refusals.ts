@@ -42,6 +42,7 @@ const uses: { readonly [Kind in keyof Inputs]?: readonly FeatureUse<Inputs[Kind]
   ],
   NodeNetwork: [specField('dpdk', 'dpdk')],
   Vpc: [
+    specField('platformAccess', 'platformAccess'),
     specField('nodeAttachment', 'nodeAttachment'),
     specField('servicesForNodes', 'servicesForNodes'),
     specField('exposedServices', 'servicesForNodes'),

@@ -101,6 +101,10 @@ const features = {
     instead:
       'Give the Vpc a Gateway, and list the destinations in spec.routes of the NetworkAttachment. For a source address of its own, give a pod a floating IP.',
   },
+  platformAccess: {
+    role: 'Primary',
+    instead: "Remove the field. The platform's pods reach the tenants' pods at eth0, through the other network plugin.",
+  },
   servicesForNodes: {
     role: 'Primary',
     instead: 'Remove the field, and publish the Service on a Gateway with a LoadBalancerIPPool.',

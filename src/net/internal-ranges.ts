@@ -33,6 +33,9 @@ export const linkEnds = {
   ipv6: { router: 'fdc7:9b1e:5ad2:1::1', node: 'fdc7:9b1e:5ad2:1::2' },
 } as const;
 
+/** The addresses of a Vpc's router on its platform link, the same in every Vpc. The router sends its ICMP errors from them. */
+export const platformLinkAddresses = { ipv4: '169.254.131.1', ipv6: 'fdc7:9b1e:5ad2:10::1' } as const;
+
 /** The address of a node's WireGuard devices. Nothing uses it, but a device without an address fails even the loose check of `rp_filter`. */
 export const wireGuardAddress = '169.254.129.1';
 

@@ -36,7 +36,7 @@ export const northbound: Ownership = {
       ours: ['logical_port', 'dst_ip', 'min_tx', 'min_rx', 'detect_mult', 'external_ids'],
     },
     Logical_Router_Policy: {
-      ours: ['priority', 'match', 'action', 'nexthops', 'external_ids'],
+      ours: ['priority', 'match', 'action', 'nexthops', 'output_port', 'chain', 'jump_chain', 'external_ids'],
       parent: { table: 'Logical_Router', column: 'policies' },
     },
     Logical_Switch: {

@@ -3,11 +3,13 @@
  * and the router answers them with an ICMP error (RFC 1191, RFC 8201).
  */
 
+import { defaultName } from '../api/index.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import type { Inputs } from '../model/facts.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { acceptedSubnetsOf, type SubnetNetwork, subnetNetwork } from '../topology/addressing/subnets.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
+import { hasPlatformAccess } from '../topology/platform-access/ranges.ts';
 import { type Columns, map } from './rows.ts';
 
 /** ovn-northd writes four flows for each pair of a port with `gateway_mtu` and another port of its router, so the pairs of a Vpc are limited. */
@@ -29,8 +31,9 @@ const senders: Derivation<Inputs, { readonly mtu: number; readonly isChecked: bo
   compute(world, vpc) {
     const own = world.derive(overlayMtus, vpc);
     const peers = world.derive(peersOf, vpc);
-    const mtu = Math.max(...own, ...peers.flatMap((peer) => world.derive(overlayMtus, peer.vpc)));
-    return { mtu, isChecked: own.filter((each) => each < mtu).length * (own.length + peers.length) <= MAX_PORT_PAIRS };
+    const others = [...peers.map((peer) => peer.vpc), ...(world.derive(hasPlatformAccess, vpc) ? [defaultName] : [])];
+    const mtu = Math.max(...own, ...others.flatMap((other) => world.derive(overlayMtus, other)));
+    return { mtu, isChecked: own.filter((each) => each < mtu).length * (own.length + others.length) <= MAX_PORT_PAIRS };
   },
 };
 
@@ -66,6 +69,12 @@ const smallestOfDifferentMtus: Derivation<Inputs, number | undefined, [vpc: stri
 export function sizeCheckTowardsNodes(world: World<Inputs>, vpc: string): Columns<'Logical_Router_Port'> {
   const mtu = world.derive(smallestOfDifferentMtus, vpc);
   return mtu === undefined ? {} : sizeCheck(mtu);
+}
+
+/** The same for the port that leads to the clients of a Vpc's `platformAccess`. */
+export function sizeCheckTowardsPlatform(world: World<Inputs>, vpc: string): Columns<'Logical_Router_Port'> {
+  const mtu = Math.min(...world.derive(overlayMtus, defaultName));
+  return world.derive(overlayMtus, vpc).some((own) => own > mtu) ? sizeCheck(mtu) : {};
 }
 
 /** The note on a Subnet that needs the check and does not get it; else empty. */

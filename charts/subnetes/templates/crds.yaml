@@ -398,6 +398,192 @@ spec:
                   x-kubernetes-list-map-keys:
                     - namespace
                     - name
+                platformAccess:
+                  type: object
+                  description: Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to this Vpc's pods, virtual machines and Services at their own addresses. The Vpc's pods can only reply. The ranges of its Subnets must be unique in the cluster. If omitted, there is no such access.
+                  properties:
+                    clients:
+                      type: array
+                      description: The pods that may connect. They must run in the cluster's default Vpc, without hostNetwork. If several entries select a pod, their ports add up.
+                      minItems: 1
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: Some client pods, and the ports that they may use.
+                        properties:
+                          namespaceSelector:
+                            type: object
+                            description: Selects the namespaces of the clients. Select them by kubernetes.io/metadata.name, because whoever can label a namespace could add any other label.
+                            properties:
+                              matchLabels:
+                                type: object
+                                description: Labels that an object must have with exactly these values.
+                                maxProperties: 32
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-validations:
+                                  - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                    message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              matchExpressions:
+                                type: array
+                                description: Conditions that an object's labels must all meet.
+                                maxItems: 16
+                                items:
+                                  type: object
+                                  description: One condition on one label.
+                                  properties:
+                                    key:
+                                      type: string
+                                      description: The label's key.
+                                      maxLength: 317
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                          message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                    operator:
+                                      type: string
+                                      description: How the label's value relates to the values.
+                                      enum:
+                                        - In
+                                        - NotIn
+                                        - Exists
+                                        - DoesNotExist
+                                    values:
+                                      type: array
+                                      description: The values for the operators In and NotIn. Omit them for other operators.
+                                      maxItems: 32
+                                      items:
+                                        type: string
+                                        maxLength: 63
+                                        x-kubernetes-validations:
+                                          - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                            message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                    - key
+                                    - operator
+                                  x-kubernetes-validations:
+                                    - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                      message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                    - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                      message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                                x-kubernetes-list-type: atomic
+                          podSelector:
+                            type: object
+                            description: Selects the clients among the pods of these namespaces. The default is all pods.
+                            properties:
+                              matchLabels:
+                                type: object
+                                description: Labels that an object must have with exactly these values.
+                                maxProperties: 32
+                                additionalProperties:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-validations:
+                                  - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                    message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              matchExpressions:
+                                type: array
+                                description: Conditions that an object's labels must all meet.
+                                maxItems: 16
+                                items:
+                                  type: object
+                                  description: One condition on one label.
+                                  properties:
+                                    key:
+                                      type: string
+                                      description: The label's key.
+                                      maxLength: 317
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                          message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                    operator:
+                                      type: string
+                                      description: How the label's value relates to the values.
+                                      enum:
+                                        - In
+                                        - NotIn
+                                        - Exists
+                                        - DoesNotExist
+                                    values:
+                                      type: array
+                                      description: The values for the operators In and NotIn. Omit them for other operators.
+                                      maxItems: 32
+                                      items:
+                                        type: string
+                                        maxLength: 63
+                                        x-kubernetes-validations:
+                                          - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                            message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                    - key
+                                    - operator
+                                  x-kubernetes-validations:
+                                    - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                      message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                    - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                      message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                                x-kubernetes-list-type: atomic
+                          ports:
+                            type: array
+                            description: The ports of the Vpc's pods to which these clients may connect. For a Service, that is its targetPort. The default is every protocol and port.
+                            minItems: 1
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: Ports of one transport protocol.
+                              properties:
+                                protocol:
+                                  type: string
+                                  description: The transport protocol.
+                                  enum:
+                                    - TCP
+                                    - UDP
+                                    - SCTP
+                                port:
+                                  type: integer
+                                  description: The destination port, or the first of a range. The default is all ports of the protocol.
+                                  minimum: 1
+                                  maximum: 65535
+                                endPort:
+                                  type: integer
+                                  description: The last destination port of a range.
+                                  minimum: 1
+                                  maximum: 65535
+                              required:
+                                - protocol
+                              x-kubernetes-validations:
+                                - rule: "!has(self.endPort) || has(self.port)"
+                                  message: "endPort needs port: write the first port of the range as port, the last as endPort"
+                                - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
+                                  message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - namespaceSelector
+                      x-kubernetes-list-type: atomic
+                    subnets:
+                      type: array
+                      description: The Subnets of this Vpc that the clients reach. The default is all its overlay Subnets.
+                      minItems: 1
+                      maxItems: 64
+                      items:
+                        type: string
+                        description: "The name of a cluster-scoped resource of Subnetes: at most 63 lower-case letters, digits and dashes."
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      x-kubernetes-list-type: set
+                  required:
+                    - clients
                 multicast:
                   type: string
                   description: Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
@@ -633,6 +819,20 @@ spec:
                   description: An internal number of this Vpc that never changes. It appears in the names of the Vpc's network interfaces on the nodes, such as vpclink12.
                   minimum: 0
                   maximum: 4095
+                platformAccess:
+                  type: object
+                  description: The part of spec.platformAccess that is in effect.
+                  properties:
+                    cidrs:
+                      type: array
+                      description: The ranges that the clients reach. No new Subnet of another Vpc may overlap them.
+                      maxItems: 8192
+                      items:
+                        type: string
+                        maxLength: 43
+                      x-kubernetes-list-type: atomic
+                  required:
+                    - cidrs
                 attachedNodes:
                   type: integer
                   description: The number of nodes that are connected to this Vpc through its nodeAttachment.
@@ -752,6 +952,9 @@ spec:
             - rule: "!has(oldSelf.spec.nodeAttachment) || (has(self.spec.nodeAttachment) && self.spec.nodeAttachment == oldSelf.spec.nodeAttachment) || (!has(self.status.joinCidrs) && has(self.status.conditions) && self.status.conditions.exists(c, c.type == 'Accepted' && c.status == 'False'))"
               fieldPath: .spec.nodeAttachment
               message: "can't be changed or removed once it is accepted, because nodes have addresses in it: create another Vpc"
+            - rule: "!has(self.spec.platformAccess) || !has(self.spec.nodeAttachment)"
+              fieldPath: .spec.platformAccess
+              message: "is for Vpcs without nodeAttachment: remove it, and connect this Vpc to the default Vpc with a VpcPeering"
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -3412,6 +3615,178 @@ spec:
                   type: object
                   description: Settings for the Vpc that the controller creates for each VpcClaim.
                   properties:
+                    platformAccess:
+                      type: object
+                      description: Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to every team's pods, virtual machines and Services. It covers the Subnets within spec.ranges, and not those whose CIDRs a team chose itself.
+                      properties:
+                        clients:
+                          type: array
+                          description: The pods that may connect. They must run in the cluster's default Vpc, without hostNetwork. If several entries select a pod, their ports add up.
+                          minItems: 1
+                          maxItems: 16
+                          items:
+                            type: object
+                            description: Some client pods, and the ports that they may use.
+                            properties:
+                              namespaceSelector:
+                                type: object
+                                description: Selects the namespaces of the clients. Select them by kubernetes.io/metadata.name, because whoever can label a namespace could add any other label.
+                                properties:
+                                  matchLabels:
+                                    type: object
+                                    description: Labels that an object must have with exactly these values.
+                                    maxProperties: 32
+                                    additionalProperties:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-validations:
+                                      - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                        message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  matchExpressions:
+                                    type: array
+                                    description: Conditions that an object's labels must all meet.
+                                    maxItems: 16
+                                    items:
+                                      type: object
+                                      description: One condition on one label.
+                                      properties:
+                                        key:
+                                          type: string
+                                          description: The label's key.
+                                          maxLength: 317
+                                          x-kubernetes-validations:
+                                            - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                              message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                        operator:
+                                          type: string
+                                          description: How the label's value relates to the values.
+                                          enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                        values:
+                                          type: array
+                                          description: The values for the operators In and NotIn. Omit them for other operators.
+                                          maxItems: 32
+                                          items:
+                                            type: string
+                                            maxLength: 63
+                                            x-kubernetes-validations:
+                                              - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                                message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                        - key
+                                        - operator
+                                      x-kubernetes-validations:
+                                        - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                          message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                        - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                          message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                                    x-kubernetes-list-type: atomic
+                              podSelector:
+                                type: object
+                                description: Selects the clients among the pods of these namespaces. The default is all pods.
+                                properties:
+                                  matchLabels:
+                                    type: object
+                                    description: Labels that an object must have with exactly these values.
+                                    maxProperties: 32
+                                    additionalProperties:
+                                      type: string
+                                      maxLength: 63
+                                      x-kubernetes-validations:
+                                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                          message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                    x-kubernetes-validations:
+                                      - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                        message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                  matchExpressions:
+                                    type: array
+                                    description: Conditions that an object's labels must all meet.
+                                    maxItems: 16
+                                    items:
+                                      type: object
+                                      description: One condition on one label.
+                                      properties:
+                                        key:
+                                          type: string
+                                          description: The label's key.
+                                          maxLength: 317
+                                          x-kubernetes-validations:
+                                            - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                              message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                        operator:
+                                          type: string
+                                          description: How the label's value relates to the values.
+                                          enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                        values:
+                                          type: array
+                                          description: The values for the operators In and NotIn. Omit them for other operators.
+                                          maxItems: 32
+                                          items:
+                                            type: string
+                                            maxLength: 63
+                                            x-kubernetes-validations:
+                                              - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                                message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                        - key
+                                        - operator
+                                      x-kubernetes-validations:
+                                        - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                          message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                        - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                          message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                                    x-kubernetes-list-type: atomic
+                              ports:
+                                type: array
+                                description: The ports of the Vpc's pods to which these clients may connect. For a Service, that is its targetPort. The default is every protocol and port.
+                                minItems: 1
+                                maxItems: 16
+                                items:
+                                  type: object
+                                  description: Ports of one transport protocol.
+                                  properties:
+                                    protocol:
+                                      type: string
+                                      description: The transport protocol.
+                                      enum:
+                                        - TCP
+                                        - UDP
+                                        - SCTP
+                                    port:
+                                      type: integer
+                                      description: The destination port, or the first of a range. The default is all ports of the protocol.
+                                      minimum: 1
+                                      maximum: 65535
+                                    endPort:
+                                      type: integer
+                                      description: The last destination port of a range.
+                                      minimum: 1
+                                      maximum: 65535
+                                  required:
+                                    - protocol
+                                  x-kubernetes-validations:
+                                    - rule: "!has(self.endPort) || has(self.port)"
+                                      message: "endPort needs port: write the first port of the range as port, the last as endPort"
+                                    - rule: "!has(self.endPort) || !has(self.port) || self.endPort >= self.port"
+                                      message: "endPort is smaller than port: write the first port of the range as port, the last as endPort"
+                                x-kubernetes-list-type: atomic
+                            required:
+                              - namespaceSelector
+                          x-kubernetes-list-type: atomic
+                      required:
+                        - clients
                     clusterServices:
                       type: array
                       description: The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
@@ -3798,7 +4173,7 @@ spec:
                       messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                 allowFrom:
                   type: array
-                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
+                  description: If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets. With vpc.platformAccess, list the clients' Subnet here to let them reach the Subnets that a team has restricted with its own allowFrom.
                   maxItems: 16
                   items:
                     type: object
@@ -3951,9 +4326,9 @@ spec:
                 - rule: "!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))"
                   fieldPath: .sharedVpc
                   message: "can't be used with ownRanges, vpc or gateway: remove them"
-                - rule: "!has(self.allowFrom) || has(self.sharedVpc)"
+                - rule: "!has(self.allowFrom) || has(self.sharedVpc) || (has(self.vpc) && has(self.vpc.platformAccess))"
                   fieldPath: .allowFrom
-                  message: "is only for a shared Vpc: write sharedVpc, or remove it"
+                  message: "is only for a shared Vpc or for platform access: write sharedVpc or vpc.platformAccess, or remove it"
                 - rule: has(self.sharedVpc) == has(oldSelf.sharedVpc) && (!has(self.sharedVpc) || self.sharedVpc == oldSelf.sharedVpc)
                   fieldPath: .sharedVpc
                   message: "can't be changed, because pods run in the networks of this class: create another VpcClass"

@@ -24,6 +24,7 @@ export function databaseFacts(database: OvsdbClient): DatabaseFacts {
     evpn: isAtLeast('7.18.0'),
     'ipv6-hash': values('Load_Balancer', 'selection_fields').includes('ipv6_src'),
     'nat-match': has('NAT', 'match'),
+    'policy-ports': isAtLeast('7.18.0'),
     'router-affinity': isAtLeast('7.11.0'),
   };
   const ovnVersion = northdVersion(database);

@@ -46,12 +46,15 @@ export function variablesOn(
 const ownKeys: ReadonlySet<string> = new Set(Object.values(stampKeys));
 
 /** Owners that keep rows for an object of another kind, under its name. */
-const keepers: Readonly<Record<string, string>> = { Vpc: 'NodeAccess', Subnet: 'SubnetLimits' };
+const keepers: Readonly<Record<string, readonly string[]>> = {
+  Vpc: ['NodeAccess', 'PlatformLink', 'PlatformRouters'],
+  Subnet: ['SubnetLimits'],
+};
 
 /** The rows of an object, by its owner (`Service/shop/db`). */
 export function rowsOf(database: OvsdbClient, installation: string, object: string): readonly InspectionRow[] {
   const { kind, key } = splitOwner(object);
-  const owners = keepers[kind] ? [object, `${keepers[kind]}/${key}`] : [object];
+  const owners = [object, ...(keepers[kind] ?? []).map((keeper) => `${keeper}/${key}`)];
   const found = owners.flatMap((owner) =>
     Object.entries(northbound.tables).flatMap(([table, rules]) => {
       const [index, value] = stampIndex(rules, installation, owner);

@@ -262,29 +262,35 @@ const tree23: RuleTree = {
 };
 const tree24: RuleTree = { items: tree23 };
 const tree25: RuleTree = { fields: { matchLabels: tree20, matchExpressions: tree24 } };
-const tree26: RuleTree = { fields: { namespace: tree16, name: tree16, namespaceSelector: tree25 } };
-const tree27: RuleTree = {
+const tree26: RuleTree = { nullHint: true, fields: { matchLabels: tree20, matchExpressions: tree24 } };
+const tree27: RuleTree = { fields: { namespaceSelector: tree25, podSelector: tree26, ports: tree13 } };
+const tree28: RuleTree = { items: tree27 };
+const tree29: RuleTree = { items: tree16 };
+const tree30: RuleTree = { nullHint: true, fields: { clients: tree28, subnets: tree29 } };
+const tree31: RuleTree = { fields: { namespace: tree16, name: tree16, namespaceSelector: tree25 } };
+const tree32: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.namespace == a.namespace && b.name == a.name))',
       message: 'holds two entries with the same namespace and name: give each its own',
     },
   ],
-  items: tree26,
+  items: tree31,
 };
-const tree28: RuleTree = {
+const tree33: RuleTree = {
   fields: {
     nodeAttachment: tree4,
     staticRoutes: tree10,
     policyRoutes: tree15,
     clusterServices: tree18,
     servicesForNodes: tree18,
+    platformAccess: tree30,
     exposedServices: tree18,
-    sharedServices: tree27,
+    sharedServices: tree32,
     allowedPrivateCidrs: tree11,
   },
 };
-const tree29: RuleTree = {
+const tree34: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -295,7 +301,7 @@ const tree29: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create a new VpcPeering" }],
 };
-const tree30: RuleTree = {
+const tree35: RuleTree = {
   rules: [
     {
       rule: 'has(self.cluster) || self.vpc != self.peer',
@@ -319,9 +325,9 @@ const tree30: RuleTree = {
       message: "can't be added or removed: create a new VpcPeering",
     },
   ],
-  fields: { vpc: tree29, peer: tree29, cluster: tree29, cidrs: tree11, peerCidrs: tree11 },
+  fields: { vpc: tree34, peer: tree34, cluster: tree34, cidrs: tree11, peerCidrs: tree11 },
 };
-const tree31: RuleTree = {
+const tree36: RuleTree = {
   rules: [
     {
       rule: "self.matches('^https://[^/?#@ ]+(/[^?# ]*)?$')",
@@ -330,7 +336,7 @@ const tree31: RuleTree = {
     },
   ],
 };
-const tree32: RuleTree = {
+const tree37: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -340,17 +346,16 @@ const tree32: RuleTree = {
     },
   ],
 };
-const tree33: RuleTree = { nullHint: true, fields: { matchLabels: tree20, matchExpressions: tree24 } };
-const tree34: RuleTree = {
+const tree38: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
-  items: tree32,
+  items: tree37,
 };
-const tree35: RuleTree = { fields: { nodeSelector: tree33, preferredNodes: tree34 } };
-const tree36: RuleTree = { fields: { server: tree31, secret: tree32, placement: tree35 } };
-const tree37: RuleTree = {
+const tree39: RuleTree = { fields: { nodeSelector: tree26, preferredNodes: tree38 } };
+const tree40: RuleTree = { fields: { server: tree36, secret: tree37, placement: tree39 } };
+const tree41: RuleTree = {
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Subnet of the other type" }],
 };
-const tree38: RuleTree = {
+const tree42: RuleTree = {
   rules: [
     {
       rule: 'isIP(self)',
@@ -370,17 +375,17 @@ const tree38: RuleTree = {
     },
   ],
 };
-const tree39: RuleTree = {
+const tree43: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree38,
+  items: tree42,
 };
-const tree40: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree39 } };
-const tree41: RuleTree = {
+const tree44: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree43 } };
+const tree45: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()',
@@ -390,7 +395,7 @@ const tree41: RuleTree = {
   ],
   items: tree1,
 };
-const tree42: RuleTree = {
+const tree46: RuleTree = {
   rules: [
     {
       rule: "self.all(g, !g.matches('^[a-z][a-z0-9-]*$'))",
@@ -401,9 +406,9 @@ const tree42: RuleTree = {
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 gateway',
     },
   ],
-  items: tree38,
+  items: tree42,
 };
-const tree43: RuleTree = {
+const tree47: RuleTree = {
   rules: [
     {
       rule: "self.split('-').size() <= 2 && self.split('-').all(a, isIP(a))",
@@ -431,26 +436,26 @@ const tree43: RuleTree = {
     },
   ],
 };
-const tree44: RuleTree = { items: tree43 };
-const tree45: RuleTree = {
+const tree48: RuleTree = { items: tree47 };
+const tree49: RuleTree = {
   rules: [
     {
       rule: 'has(self.namespaceSelector) || has(self.podSelector)',
       message: 'selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes',
     },
   ],
-  fields: { name: tree5, ranges: tree44, namespaceSelector: tree33, podSelector: tree33 },
+  fields: { name: tree5, ranges: tree48, namespaceSelector: tree26, podSelector: tree26 },
 };
-const tree46: RuleTree = {
+const tree50: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'contains two pools with the same name: give each pool its own name',
     },
   ],
-  items: tree45,
+  items: tree49,
 };
-const tree47: RuleTree = {
+const tree51: RuleTree = {
   rules: [
     {
       rule: "self.from != 'Selector' || has(self.selector)",
@@ -461,11 +466,11 @@ const tree47: RuleTree = {
       message: 'selector needs from: Selector: write from: Selector, or remove selector',
     },
   ],
-  fields: { selector: tree33 },
+  fields: { selector: tree26 },
 };
-const tree48: RuleTree = { nullHint: true, fields: { namespaceSelector: tree25 } };
-const tree49: RuleTree = { nullHint: true };
-const tree50: RuleTree = {
+const tree52: RuleTree = { nullHint: true, fields: { namespaceSelector: tree25 } };
+const tree53: RuleTree = { nullHint: true };
+const tree54: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')",
@@ -476,19 +481,18 @@ const tree50: RuleTree = {
     },
   ],
 };
-const tree51: RuleTree = { nullHint: true, fields: { rate: tree50, burst: tree50 } };
-const tree52: RuleTree = { fields: { ingress: tree51, egress: tree51 } };
-const tree53: RuleTree = { items: tree16 };
-const tree54: RuleTree = {
+const tree55: RuleTree = { nullHint: true, fields: { rate: tree54, burst: tree54 } };
+const tree56: RuleTree = { fields: { ingress: tree55, egress: tree55 } };
+const tree57: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree38,
+  items: tree42,
 };
-const tree55: RuleTree = {
+const tree58: RuleTree = {
   rules: [
     {
       rule: "self.mode != 'Centralized' || has(self.gateways)",
@@ -508,9 +512,9 @@ const tree55: RuleTree = {
         'snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions',
     },
   ],
-  fields: { gateways: tree53, snatAddresses: tree54, snatExceptions: tree11 },
+  fields: { gateways: tree29, snatAddresses: tree57, snatExceptions: tree11 },
 };
-const tree56: RuleTree = {
+const tree59: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != has(self.cidr)',
@@ -519,17 +523,17 @@ const tree56: RuleTree = {
   ],
   fields: { subnet: tree16, cidr: tree6, ports: tree13 },
 };
-const tree57: RuleTree = { items: tree56 };
-const tree58: RuleTree = {
+const tree60: RuleTree = { items: tree59 };
+const tree61: RuleTree = {
   rules: [
     {
       rule: "self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0",
       message: 'allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom',
     },
   ],
-  fields: { allowFrom: tree57 },
+  fields: { allowFrom: tree60 },
 };
-const tree59: RuleTree = {
+const tree62: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -540,9 +544,9 @@ const tree59: RuleTree = {
     },
   ],
 };
-const tree60: RuleTree = { items: tree59 };
-const tree61: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree60, ntpServers: tree8 } };
-const tree62: RuleTree = {
+const tree63: RuleTree = { items: tree62 };
+const tree64: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree63, ntpServers: tree8 } };
+const tree65: RuleTree = {
   rules: [
     {
       rule: '!has(self.minIntervalSeconds) || (has(self.maxIntervalSeconds) ? self.minIntervalSeconds * 4 <= self.maxIntervalSeconds * 3 : self.minIntervalSeconds <= 450)',
@@ -551,7 +555,7 @@ const tree62: RuleTree = {
     },
   ],
 };
-const tree63: RuleTree = {
+const tree66: RuleTree = {
   rules: [
     {
       rule: "self.cidrs.size() > 0 || self.type == 'Unmanaged'",
@@ -666,27 +670,27 @@ const tree63: RuleTree = {
     },
   ],
   fields: {
-    type: tree37,
+    type: tree41,
     vpc: tree16,
-    physical: tree40,
-    cidrs: tree41,
-    gateways: tree42,
-    excludes: tree44,
-    pools: tree46,
-    namespaceSelector: tree33,
-    podSelector: tree33,
-    allowedNamespaces: tree47,
-    virtualIPs: tree48,
-    limits: tree49,
-    qos: tree52,
-    egress: tree55,
-    isolation: tree58,
-    dhcp: tree61,
-    evpn: tree49,
-    routerAdvertisements: tree62,
+    physical: tree44,
+    cidrs: tree45,
+    gateways: tree46,
+    excludes: tree48,
+    pools: tree50,
+    namespaceSelector: tree26,
+    podSelector: tree26,
+    allowedNamespaces: tree51,
+    virtualIPs: tree52,
+    limits: tree53,
+    qos: tree56,
+    egress: tree58,
+    isolation: tree61,
+    dhcp: tree64,
+    evpn: tree53,
+    routerAdvertisements: tree65,
   },
 };
-const tree64: RuleTree = {
+const tree67: RuleTree = {
   rules: [
     {
       rule: "!isCIDR(self.cidr) || (self.prefixLength >= cidr(self.cidr).prefixLength() && (self.cidr.contains(':') || self.prefixLength <= 29))",
@@ -696,7 +700,7 @@ const tree64: RuleTree = {
   ],
   fields: { cidr: tree1 },
 };
-const tree65: RuleTree = {
+const tree68: RuleTree = {
   rules: [
     {
       rule: "self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))",
@@ -704,11 +708,15 @@ const tree65: RuleTree = {
         'has two entries of one address family with different prefix lengths: write the same prefixLength in both',
     },
   ],
-  items: tree64,
+  items: tree67,
 };
-const tree66: RuleTree = { nullHint: true, fields: { clusterServices: tree18, allowedPrivateCidrs: tree11 } };
-const tree67: RuleTree = { nullHint: true, fields: { qos: tree52, dhcp: tree61, limits: tree49 } };
-const tree68: RuleTree = {
+const tree69: RuleTree = { nullHint: true, fields: { clients: tree28 } };
+const tree70: RuleTree = {
+  nullHint: true,
+  fields: { platformAccess: tree69, clusterServices: tree18, allowedPrivateCidrs: tree11 },
+};
+const tree71: RuleTree = { nullHint: true, fields: { qos: tree56, dhcp: tree64, limits: tree53 } };
+const tree72: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)',
@@ -718,8 +726,8 @@ const tree68: RuleTree = {
   ],
   fields: { subnet: tree16 },
 };
-const tree69: RuleTree = { nullHint: true, fields: { ingress: tree51, egress: tree51 } };
-const tree70: RuleTree = {
+const tree73: RuleTree = { nullHint: true, fields: { ingress: tree55, egress: tree55 } };
+const tree74: RuleTree = {
   rules: [
     {
       rule: '!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)',
@@ -728,10 +736,10 @@ const tree70: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { external: tree68, placement: tree35, qos: tree69 },
+  fields: { external: tree72, placement: tree39, qos: tree73 },
 };
-const tree71: RuleTree = { nullHint: true, fields: { sharedServices: tree48 } };
-const tree72: RuleTree = {
+const tree75: RuleTree = { nullHint: true, fields: { sharedServices: tree52 } };
+const tree76: RuleTree = {
   rules: [
     {
       rule: '!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))',
@@ -739,9 +747,9 @@ const tree72: RuleTree = {
       message: "can't be used with ownRanges, vpc or gateway: remove them",
     },
     {
-      rule: '!has(self.allowFrom) || has(self.sharedVpc)',
+      rule: '!has(self.allowFrom) || has(self.sharedVpc) || (has(self.vpc) && has(self.vpc.platformAccess))',
       fieldPath: '.allowFrom',
-      message: 'is only for a shared Vpc: write sharedVpc, or remove it',
+      message: 'is only for a shared Vpc or for platform access: write sharedVpc or vpc.platformAccess, or remove it',
     },
     {
       rule: '!has(self.sharedVpc) || !has(self.grants)',
@@ -762,17 +770,17 @@ const tree72: RuleTree = {
     },
   ],
   fields: {
-    ranges: tree65,
+    ranges: tree68,
     ownRanges: tree11,
-    vpc: tree66,
-    subnet: tree67,
-    gateway: tree70,
+    vpc: tree70,
+    subnet: tree71,
+    gateway: tree74,
     sharedVpc: tree16,
-    allowFrom: tree57,
-    grants: tree71,
+    allowFrom: tree60,
+    grants: tree75,
   },
 };
-const tree73: RuleTree = {
+const tree77: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -786,8 +794,8 @@ const tree73: RuleTree = {
     },
   ],
 };
-const tree74: RuleTree = { items: tree5 };
-const tree75: RuleTree = {
+const tree78: RuleTree = { items: tree5 };
+const tree79: RuleTree = {
   rules: [
     {
       rule: '!has(self.cidrs) || !has(self.prefixLength)',
@@ -795,18 +803,18 @@ const tree75: RuleTree = {
       message: "can't be used with cidrs: remove one of the two",
     },
   ],
-  fields: { name: tree73, podSelector: tree33, cidrs: tree41, allowFrom: tree74 },
+  fields: { name: tree77, podSelector: tree26, cidrs: tree45, allowFrom: tree78 },
 };
-const tree76: RuleTree = {
+const tree80: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree75,
+  items: tree79,
 };
-const tree77: RuleTree = {
+const tree81: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())',
@@ -816,7 +824,7 @@ const tree77: RuleTree = {
   ],
   fields: { name: tree5, destination: tree6, nextHops: tree8 },
 };
-const tree78: RuleTree = {
+const tree82: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
@@ -827,23 +835,23 @@ const tree78: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree77,
+  items: tree81,
 };
-const tree79: RuleTree = { items: tree38 };
-const tree80: RuleTree = { fields: { name: tree5, cidrs: tree41, gateways: tree79 } };
-const tree81: RuleTree = { items: tree80 };
-const tree82: RuleTree = { nullHint: true, fields: { subnets: tree81, addresses: tree79, peers: tree18 } };
-const tree83: RuleTree = {
+const tree83: RuleTree = { items: tree42 };
+const tree84: RuleTree = { fields: { name: tree5, cidrs: tree45, gateways: tree83 } };
+const tree85: RuleTree = { items: tree84 };
+const tree86: RuleTree = { nullHint: true, fields: { subnets: tree85, addresses: tree83, peers: tree18 } };
+const tree87: RuleTree = {
   fields: {
-    subnets: tree76,
-    routes: tree78,
+    subnets: tree80,
+    routes: tree82,
     peers: tree18,
-    allocated: tree82,
-    exposedServices: tree53,
-    sharedServices: tree53,
+    allocated: tree86,
+    exposedServices: tree29,
+    sharedServices: tree29,
   },
 };
-const tree84: RuleTree = {
+const tree88: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -859,7 +867,7 @@ const tree84: RuleTree = {
     },
   ],
 };
-const tree85: RuleTree = {
+const tree89: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -869,8 +877,8 @@ const tree85: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another IP for the other interface" }],
 };
-const tree86: RuleTree = { nullHint: true, fields: { podSelector: tree25 } };
-const tree87: RuleTree = {
+const tree90: RuleTree = { nullHint: true, fields: { podSelector: tree25 } };
+const tree91: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
@@ -878,9 +886,9 @@ const tree87: RuleTree = {
         'holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more',
     },
   ],
-  items: tree38,
+  items: tree42,
 };
-const tree88: RuleTree = {
+const tree92: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')",
@@ -896,8 +904,8 @@ const tree88: RuleTree = {
     },
   ],
 };
-const tree89: RuleTree = { nullHint: true, fields: { name: tree32 } };
-const tree90: RuleTree = {
+const tree93: RuleTree = { nullHint: true, fields: { name: tree37 } };
+const tree94: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHop) || !isIP(self.nextHop) || !isCIDR(self.destination) || ip(self.nextHop).family() == cidr(self.destination).ip().family()',
@@ -906,18 +914,18 @@ const tree90: RuleTree = {
         'is of another family than destination: write an IPv4 next hop for an IPv4 destination, or an IPv6 next hop for an IPv6 destination',
     },
   ],
-  fields: { destination: tree6, nextHop: tree38 },
+  fields: { destination: tree6, nextHop: tree42 },
 };
-const tree91: RuleTree = {
+const tree95: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
       message: 'has a destination twice: write each destination once',
     },
   ],
-  items: tree90,
+  items: tree94,
 };
-const tree92: RuleTree = {
+const tree96: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')",
@@ -926,8 +934,8 @@ const tree92: RuleTree = {
     },
   ],
 };
-const tree93: RuleTree = { nullHint: true, fields: { volume: tree5 } };
-const tree94: RuleTree = {
+const tree97: RuleTree = { nullHint: true, fields: { volume: tree5 } };
+const tree98: RuleTree = {
   rules: [
     {
       rule: 'has(self.resource) != has(self.vhostUser)',
@@ -935,10 +943,10 @@ const tree94: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { resource: tree92, vhostUser: tree93 },
+  fields: { resource: tree96, vhostUser: tree97 },
 };
-const tree95: RuleTree = { nullHint: true, fields: { routes: tree91, device: tree94 } };
-const tree96: RuleTree = {
+const tree99: RuleTree = { nullHint: true, fields: { routes: tree95, device: tree98 } };
+const tree100: RuleTree = {
   rules: [
     {
       rule: '!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))',
@@ -1000,18 +1008,18 @@ const tree96: RuleTree = {
     },
   ],
   fields: {
-    subnet: tree84,
-    interface: tree85,
-    virtual: tree86,
-    addresses: tree87,
-    mac: tree88,
-    target: tree89,
-    node: tree32,
-    attachment: tree95,
-    qos: tree69,
+    subnet: tree88,
+    interface: tree89,
+    virtual: tree90,
+    addresses: tree91,
+    mac: tree92,
+    target: tree93,
+    node: tree37,
+    attachment: tree99,
+    qos: tree73,
   },
 };
-const tree97: RuleTree = {
+const tree101: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1022,7 +1030,7 @@ const tree97: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway in the other Vpc" }],
 };
-const tree98: RuleTree = {
+const tree102: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1033,11 +1041,11 @@ const tree98: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway on the other Subnet" }],
 };
-const tree99: RuleTree = {
+const tree103: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds an address twice: write each once' }],
-  items: tree38,
+  items: tree42,
 };
-const tree100: RuleTree = {
+const tree104: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)',
@@ -1058,9 +1066,9 @@ const tree100: RuleTree = {
       message: "can't be changed: create another Gateway",
     },
   ],
-  fields: { subnet: tree98, addresses: tree99, nextHops: tree8 },
+  fields: { subnet: tree102, addresses: tree103, nextHops: tree8 },
 };
-const tree101: RuleTree = {
+const tree105: RuleTree = {
   rules: [
     {
       rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'",
@@ -1079,10 +1087,10 @@ const tree101: RuleTree = {
       message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet",
     },
   ],
-  fields: { vpc: tree97, external: tree100, placement: tree35, qos: tree69 },
+  fields: { vpc: tree101, external: tree104, placement: tree39, qos: tree73 },
 };
-const tree102: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree16 } };
-const tree103: RuleTree = {
+const tree106: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree16 } };
+const tree107: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
@@ -1102,14 +1110,14 @@ const tree103: RuleTree = {
   ],
   fields: {
     namespaceSelector: tree25,
-    podSelector: tree33,
+    podSelector: tree26,
     destinations: tree11,
-    gateways: tree53,
-    snatService: tree102,
-    snatAddresses: tree54,
+    gateways: tree29,
+    snatService: tree106,
+    snatAddresses: tree57,
   },
 };
-const tree104: RuleTree = {
+const tree108: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1125,7 +1133,7 @@ const tree104: RuleTree = {
     },
   ],
 };
-const tree105: RuleTree = {
+const tree109: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -1156,17 +1164,17 @@ const tree105: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree25, interface: tree104, subnet: tree16, routes: tree91, services: tree53, device: tree94 },
+  fields: { podSelector: tree25, interface: tree108, subnet: tree16, routes: tree95, services: tree29, device: tree98 },
 };
-const tree106: RuleTree = {
+const tree110: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
   ],
   nullHint: true,
-  fields: { rate: tree50, burst: tree50 },
+  fields: { rate: tree54, burst: tree54 },
 };
-const tree107: RuleTree = {
+const tree111: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -1187,27 +1195,27 @@ const tree107: RuleTree = {
       message: 'dscp belongs to direction: Egress only: only what a pod sends is marked',
     },
   ],
-  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree50, burst: tree50 },
+  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree54, burst: tree54 },
 };
-const tree108: RuleTree = {
+const tree112: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree107,
+  items: tree111,
 };
-const tree109: RuleTree = {
+const tree113: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree25, ingress: tree51, egress: tree106, rules: tree108 },
+  fields: { podSelector: tree25, ingress: tree55, egress: tree110, rules: tree112 },
 };
-const tree110: RuleTree = {
+const tree114: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1216,8 +1224,8 @@ const tree110: RuleTree = {
     },
   ],
 };
-const tree111: RuleTree = { items: tree110 };
-const tree112: RuleTree = {
+const tree115: RuleTree = { items: tree114 };
+const tree116: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -1229,8 +1237,8 @@ const tree112: RuleTree = {
   ],
   fields: { group: tree16, namespace: tree16, cidr: tree6 },
 };
-const tree113: RuleTree = { items: tree112 };
-const tree114: RuleTree = {
+const tree117: RuleTree = { items: tree116 };
+const tree118: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -1247,18 +1255,18 @@ const tree114: RuleTree = {
     },
   ],
 };
-const tree115: RuleTree = { items: tree114 };
-const tree116: RuleTree = { fields: { name: tree5, peers: tree113, ports: tree115 } };
-const tree117: RuleTree = {
+const tree119: RuleTree = { items: tree118 };
+const tree120: RuleTree = { fields: { name: tree5, peers: tree117, ports: tree119 } };
+const tree121: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree116,
+  items: tree120,
 };
-const tree118: RuleTree = {
+const tree122: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -1270,9 +1278,9 @@ const tree118: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree33, interfaces: tree111, ipSelector: tree33, ingress: tree117, egress: tree117 },
+  fields: { podSelector: tree26, interfaces: tree115, ipSelector: tree26, ingress: tree121, egress: tree121 },
 };
-const tree119: RuleTree = {
+const tree123: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -1280,9 +1288,9 @@ const tree119: RuleTree = {
     },
   ],
 };
-const tree120: RuleTree = { nullHint: true, fields: { name: tree119 } };
-const tree121: RuleTree = { nullHint: true, fields: { remote: tree38 } };
-const tree122: RuleTree = {
+const tree124: RuleTree = { nullHint: true, fields: { name: tree123 } };
+const tree125: RuleTree = { nullHint: true, fields: { remote: tree42 } };
+const tree126: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -1290,10 +1298,10 @@ const tree122: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree120, pod: tree89, gre: tree121, erspan: tree121 },
+  fields: { nodeInterface: tree124, pod: tree93, gre: tree125, erspan: tree125 },
 };
-const tree123: RuleTree = { fields: { podSelector: tree25, sink: tree122 } };
-const tree124: RuleTree = {
+const tree127: RuleTree = { fields: { podSelector: tree25, sink: tree126 } };
+const tree128: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1320,13 +1328,13 @@ const tree124: RuleTree = {
   fields: {
     subnet: tree16,
     cidrs: tree11,
-    ranges: tree44,
-    serviceSelector: tree33,
-    namespaceSelector: tree33,
-    limits: tree49,
+    ranges: tree48,
+    serviceSelector: tree26,
+    namespaceSelector: tree26,
+    limits: tree53,
   },
 };
-const tree125: RuleTree = {
+const tree129: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1335,7 +1343,7 @@ const tree125: RuleTree = {
     },
   ],
 };
-const tree126: RuleTree = {
+const tree130: RuleTree = {
   rules: [
     {
       rule: 'has(self.interface) != (has(self.routed) && self.routed)',
@@ -1346,9 +1354,9 @@ const tree126: RuleTree = {
       message: 'is routed, so it has no NIC to share: remove shared',
     },
   ],
-  fields: { nodeSelector: tree33, interface: tree125 },
+  fields: { nodeSelector: tree26, interface: tree129 },
 };
-const tree127: RuleTree = {
+const tree131: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1366,9 +1374,9 @@ const tree127: RuleTree = {
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree126,
+  items: tree130,
 };
-const tree128: RuleTree = {
+const tree132: RuleTree = {
   rules: [
     {
       rule: '!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))',
@@ -1376,9 +1384,9 @@ const tree128: RuleTree = {
       message: 'needs routed uplinks: remove it, because routers reach a physical network by themselves',
     },
   ],
-  fields: { uplinks: tree127 },
+  fields: { uplinks: tree131 },
 };
-const tree129: RuleTree = {
+const tree133: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1386,7 +1394,7 @@ const tree129: RuleTree = {
     },
   ],
 };
-const tree130: RuleTree = {
+const tree134: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1408,18 +1416,18 @@ const tree130: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree125, asn: tree129 },
+  fields: { address: tree7, interface: tree129, asn: tree133 },
 };
-const tree131: RuleTree = {
+const tree135: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree130,
+  items: tree134,
 };
-const tree132: RuleTree = {
+const tree136: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1428,7 +1436,7 @@ const tree132: RuleTree = {
     },
   ],
 };
-const tree133: RuleTree = {
+const tree137: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1437,8 +1445,8 @@ const tree133: RuleTree = {
     },
   ],
 };
-const tree134: RuleTree = { items: tree133 };
-const tree135: RuleTree = {
+const tree138: RuleTree = { items: tree137 };
+const tree139: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
@@ -1450,31 +1458,31 @@ const tree135: RuleTree = {
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree134 },
+  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree138 },
 };
-const tree136: RuleTree = {
+const tree140: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree135,
+  items: tree139,
 };
-const tree137: RuleTree = {
+const tree141: RuleTree = {
   fields: {
-    nodeSelector: tree33,
-    localASN: tree129,
-    routers: tree131,
-    passwordKey: tree132,
-    announce: tree136,
+    nodeSelector: tree26,
+    localASN: tree133,
+    routers: tree135,
+    passwordKey: tree136,
+    announce: tree140,
     learnExactly: tree11,
     learn: tree11,
   },
 };
-const tree138: RuleTree = { fields: { address: tree38 } };
-const tree139: RuleTree = { items: tree138 };
-const tree140: RuleTree = {
+const tree142: RuleTree = { fields: { address: tree42 } };
+const tree143: RuleTree = { items: tree142 };
+const tree144: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1496,11 +1504,11 @@ const tree140: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree139, nodeSelector: tree33, vpcs: tree53 },
+  fields: { collectors: tree143, nodeSelector: tree26, vpcs: tree29 },
 };
-const tree141: RuleTree = { nullHint: true, fields: { address: tree38, externalAddress: tree38 } };
-const tree142: RuleTree = { fields: { name: tree16, interface: tree125 } };
-const tree143: RuleTree = {
+const tree145: RuleTree = { nullHint: true, fields: { address: tree42, externalAddress: tree42 } };
+const tree146: RuleTree = { fields: { name: tree16, interface: tree129 } };
+const tree147: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1511,10 +1519,10 @@ const tree143: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree142,
+  items: tree146,
 };
-const tree144: RuleTree = { nullHint: true, fields: { localASN: tree129 } };
-const tree145: RuleTree = {
+const tree148: RuleTree = { nullHint: true, fields: { localASN: tree133 } };
+const tree149: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
@@ -1522,7 +1530,7 @@ const tree145: RuleTree = {
     },
   ],
 };
-const tree146: RuleTree = {
+const tree150: RuleTree = {
   rules: [
     {
       rule: 'has(self.pciAddress) != has(self.interface)',
@@ -1534,10 +1542,10 @@ const tree146: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pciAddress: tree145, interface: tree125 },
+  fields: { pciAddress: tree149, interface: tree129 },
 };
-const tree147: RuleTree = { nullHint: true, fields: { nic: tree146 } };
-const tree148: RuleTree = {
+const tree151: RuleTree = { nullHint: true, fields: { nic: tree150 } };
+const tree152: RuleTree = {
   rules: [
     {
       rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
@@ -1552,10 +1560,10 @@ const tree148: RuleTree = {
       message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
     },
   ],
-  fields: { tunnel: tree141, providerNetworks: tree143, bgp: tree144, dpdk: tree147 },
+  fields: { tunnel: tree145, providerNetworks: tree147, bgp: tree148, dpdk: tree151 },
 };
-const tree149: RuleTree = { fields: { names: tree49, expired: tree49 } };
-const tree150: RuleTree = {
+const tree153: RuleTree = { fields: { names: tree53, expired: tree53 } };
+const tree154: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1568,9 +1576,9 @@ const tree150: RuleTree = {
       message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
     },
   ],
-  fields: { name: tree5, address: tree38, mac: tree88, cidrs: tree11 },
+  fields: { name: tree5, address: tree42, mac: tree92, cidrs: tree11 },
 };
-const tree151: RuleTree = {
+const tree155: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1581,9 +1589,9 @@ const tree151: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree150,
+  items: tree154,
 };
-const tree152: RuleTree = {
+const tree156: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1610,9 +1618,9 @@ const tree152: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree16, endpoints: tree151 },
+  fields: { subnet: tree16, endpoints: tree155 },
 };
-const tree153: RuleTree = {
+const tree157: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1629,11 +1637,11 @@ const tree153: RuleTree = {
     },
   ],
 };
-const tree154: RuleTree = { items: tree1 };
-const tree155: RuleTree = { fields: { service: tree17, clusterDomain: tree59 } };
-const tree156: RuleTree = { nullHint: true, fields: { nodeSelector: tree25, interface: tree119 } };
-const tree157: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree33, nodeMirror: tree156 } };
-const tree158: RuleTree = {
+const tree158: RuleTree = { items: tree1 };
+const tree159: RuleTree = { fields: { service: tree17, clusterDomain: tree62 } };
+const tree160: RuleTree = { nullHint: true, fields: { nodeSelector: tree25, interface: tree123 } };
+const tree161: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree26, nodeMirror: tree160 } };
+const tree162: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1648,9 +1656,9 @@ const tree158: RuleTree = {
     },
   ],
 };
-const tree159: RuleTree = { items: tree158 };
-const tree160: RuleTree = { nullHint: true, fields: { northbound: tree159, southbound: tree159, tlsSecret: tree32 } };
-const tree161: RuleTree = {
+const tree163: RuleTree = { items: tree162 };
+const tree164: RuleTree = { nullHint: true, fields: { northbound: tree163, southbound: tree163, tlsSecret: tree37 } };
+const tree165: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1689,20 +1697,20 @@ const tree161: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree152,
-    clusterName: tree153,
+    hybridOverlay: tree156,
+    clusterName: tree157,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree11,
-    serviceCidrs: tree154,
-    compatibility: tree49,
+    serviceCidrs: tree158,
+    compatibility: tree53,
     clusterServices: tree18,
-    dns: tree155,
-    mirroring: tree157,
-    database: tree160,
+    dns: tree159,
+    mirroring: tree161,
+    database: tree164,
   },
 };
-const tree162: RuleTree = {
+const tree166: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1711,9 +1719,9 @@ const tree162: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pod: tree32, namespace: tree16, from: tree38, to: tree38 },
+  fields: { pod: tree37, namespace: tree16, from: tree42, to: tree42 },
 };
-const tree163: RuleTree = {
+const tree167: RuleTree = {
   rules: [
     {
       rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
@@ -1721,10 +1729,10 @@ const tree163: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { namespace: tree16, pod: tree32, vpc: tree16 },
+  fields: { namespace: tree16, pod: tree37, vpc: tree16 },
 };
-const tree164: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree32 } };
-const tree165: RuleTree = {
+const tree168: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree37 } };
+const tree169: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1732,7 +1740,7 @@ const tree165: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree162, flows: tree163, object: tree164 },
+  fields: { packet: tree166, flows: tree167, object: tree168 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1744,6 +1752,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message:
           'the name has more than 63 characters or a dot, so no Subnet could name this Vpc: choose a short name of letters, digits and dashes, for example team-a',
       },
+      {
+        rule: '!has(self.spec.platformAccess) || !has(self.spec.nodeAttachment)',
+        fieldPath: '.spec.platformAccess',
+        message:
+          'is for Vpcs without nodeAttachment: remove it, and connect this Vpc to the default Vpc with a VpcPeering',
+      },
     ],
     changes: [
       {
@@ -1753,7 +1767,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "can't be changed or removed once it is accepted, because nodes have addresses in it: create another Vpc",
       },
     ],
-    fields: { spec: tree28 },
+    fields: { spec: tree33 },
   },
   VpcPeering: {
     rules: [
@@ -1763,7 +1777,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: choose a short name of letters, digits and dashes, for example red-green',
       },
     ],
-    fields: { spec: tree30 },
+    fields: { spec: tree35 },
   },
   RemoteCluster: {
     rules: [
@@ -1773,7 +1787,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: write the clusterName of the other cluster, for example west',
       },
     ],
-    fields: { spec: tree36 },
+    fields: { spec: tree40 },
   },
   Subnet: {
     rules: [
@@ -1808,7 +1822,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: "can't be changed, because pods have them as their default routes: create another Subnet",
       },
     ],
-    fields: { spec: tree63 },
+    fields: { spec: tree66 },
   },
   VpcClass: {
     rules: [
@@ -1818,7 +1832,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters, so no label could name this class: choose a short name, for example standard',
       },
     ],
-    fields: { spec: tree72 },
+    fields: { spec: tree76 },
   },
   VpcClaim: {
     rules: [
@@ -1828,9 +1842,9 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main",
       },
     ],
-    fields: { spec: tree83 },
+    fields: { spec: tree87 },
   },
-  IP: { fields: { spec: tree96 } },
+  IP: { fields: { spec: tree100 } },
   Gateway: {
     rules: [
       {
@@ -1839,11 +1853,11 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this Gateway: choose a short name of letters, digits and dashes, for example edge',
       },
     ],
-    fields: { spec: tree101 },
+    fields: { spec: tree105 },
   },
-  Egress: { fields: { spec: tree103 } },
-  NetworkAttachment: { fields: { spec: tree105 } },
-  QoSPolicy: { fields: { spec: tree109 } },
+  Egress: { fields: { spec: tree107 } },
+  NetworkAttachment: { fields: { spec: tree109 } },
+  QoSPolicy: { fields: { spec: tree113 } },
   SecurityGroup: {
     rules: [
       {
@@ -1852,10 +1866,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree118 },
+    fields: { spec: tree122 },
   },
-  MirrorSession: { fields: { spec: tree123 } },
-  LoadBalancerIPPool: { fields: { spec: tree124 } },
+  MirrorSession: { fields: { spec: tree127 } },
+  LoadBalancerIPPool: { fields: { spec: tree128 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1864,12 +1878,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree128 },
+    fields: { spec: tree132 },
   },
-  BGPPeer: { fields: { spec: tree137 } },
-  FlowExport: { fields: { spec: tree140 } },
-  NodeNetwork: { fields: { spec: tree148 } },
-  NodeNames: { fields: { spec: tree149 } },
+  BGPPeer: { fields: { spec: tree141 } },
+  FlowExport: { fields: { spec: tree144 } },
+  NodeNetwork: { fields: { spec: tree152 } },
+  NodeNames: { fields: { spec: tree153 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1879,7 +1893,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree161 },
+    fields: { spec: tree165 },
   },
-  Inspection: { fields: { spec: tree165 } },
+  Inspection: { fields: { spec: tree169 } },
 };

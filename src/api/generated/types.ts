@@ -26,6 +26,10 @@ export interface VpcSpec {
    */
   readonly servicesForNodes?: readonly ServiceName[];
   /**
+   * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to this Vpc's pods, virtual machines and Services at their own addresses. The Vpc's pods can only reply. The ranges of its Subnets must be unique in the cluster. If omitted, there is no such access.
+   */
+  readonly platformAccess?: VpcPlatformAccess;
+  /**
    * Which pods receive IP multicast. With Flooded, the default, a multicast packet reaches all pods in the sender's Subnet. With Joined, it reaches those pods in the whole Vpc that have joined the multicast group.
    */
   readonly multicast?: 'Flooded' | 'Joined';
@@ -158,25 +162,39 @@ export interface ServiceName {
 }
 
 /**
- * A Service and its clients.
+ * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to this Vpc's pods, virtual machines and Services at their own addresses. The Vpc's pods can only reply. The ranges of its Subnets must be unique in the cluster. If omitted, there is no such access.
  */
-export interface VpcSharedService {
+export interface VpcPlatformAccess {
   /**
-   * The namespace of the Service.
+   * The pods that may connect. They must run in the cluster's default Vpc, without hostNetwork. If several entries select a pod, their ports add up.
    */
-  readonly namespace: string;
+  readonly clients: readonly PlatformClient[];
   /**
-   * The name of the Service.
+   * The Subnets of this Vpc that the clients reach. The default is all its overlay Subnets.
    */
-  readonly name: string;
-  /**
-   * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
-   */
-  readonly namespaceSelector: LabelSelector;
+  readonly subnets?: readonly string[];
 }
 
 /**
- * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
+ * Some client pods, and the ports that they may use.
+ */
+export interface PlatformClient {
+  /**
+   * Selects the namespaces of the clients. Select them by kubernetes.io/metadata.name, because whoever can label a namespace could add any other label.
+   */
+  readonly namespaceSelector: LabelSelector;
+  /**
+   * Selects the clients among the pods of these namespaces. The default is all pods.
+   */
+  readonly podSelector?: LabelSelector;
+  /**
+   * The ports of the Vpc's pods to which these clients may connect. For a Service, that is its targetPort. The default is every protocol and port.
+   */
+  readonly ports?: readonly PortRange[];
+}
+
+/**
+ * Selects the namespaces of the clients. Select them by kubernetes.io/metadata.name, because whoever can label a namespace could add any other label.
  */
 export interface LabelSelector {
   /**
@@ -207,6 +225,24 @@ export interface LabelSelectorRequirement {
    * The values for the operators In and NotIn. Omit them for other operators.
    */
   readonly values?: readonly string[];
+}
+
+/**
+ * A Service and its clients.
+ */
+export interface VpcSharedService {
+  /**
+   * The namespace of the Service.
+   */
+  readonly namespace: string;
+  /**
+   * The name of the Service.
+   */
+  readonly name: string;
+  /**
+   * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
+   */
+  readonly namespaceSelector: LabelSelector;
 }
 
 /**
@@ -243,6 +279,10 @@ export interface VpcStatus {
    * An internal number of this Vpc that never changes. It appears in the names of the Vpc's network interfaces on the nodes, such as vpclink12.
    */
   readonly link?: number;
+  /**
+   * The part of spec.platformAccess that is in effect.
+   */
+  readonly platformAccess?: VpcPlatformAccessStatus;
   /**
    * The number of nodes that are connected to this Vpc through its nodeAttachment.
    */
@@ -313,6 +353,16 @@ export interface Condition {
    * A sentence for people: what is wrong, because of which object, and what to do.
    */
   readonly message: string;
+}
+
+/**
+ * The part of spec.platformAccess that is in effect.
+ */
+export interface VpcPlatformAccessStatus {
+  /**
+   * The ranges that the clients reach. No new Subnet of another Vpc may overlap them.
+   */
+  readonly cidrs: readonly string[];
 }
 
 /**
@@ -1204,7 +1254,7 @@ export interface VpcClassSpec {
    */
   readonly sharedVpc?: string;
   /**
-   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets.
+   * If all teams share one Vpc (spec.sharedVpc), a team's Subnets accept connections only from Subnets of the same VpcClaim and from the nodes. This field lists further Subnets and ranges that may connect to every team's Subnets. With vpc.platformAccess, list the clients' Subnet here to let them reach the Subnets that a team has restricted with its own allowFrom.
    */
   readonly allowFrom?: readonly SubnetPeer[];
   /**
@@ -1258,6 +1308,10 @@ export interface VpcClassLimits {
  */
 export interface VpcClassVpc {
   /**
+   * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to every team's pods, virtual machines and Services. It covers the Subnets within spec.ranges, and not those whose CIDRs a team chose itself.
+   */
+  readonly platformAccess?: VpcClassPlatformAccess;
+  /**
    * The Services outside the team's Vpc that its pods can use, such as cluster DNS. The default is spec.clusterServices of the NetworkConfig.
    */
   readonly clusterServices?: readonly ServiceName[];
@@ -1269,6 +1323,16 @@ export interface VpcClassVpc {
    * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
+}
+
+/**
+ * Lets selected pods of the cluster's default Vpc, such as an ingress controller or Prometheus, connect to every team's pods, virtual machines and Services. It covers the Subnets within spec.ranges, and not those whose CIDRs a team chose itself.
+ */
+export interface VpcClassPlatformAccess {
+  /**
+   * The pods that may connect. They must run in the cluster's default Vpc, without hostNetwork. If several entries select a pod, their ports add up.
+   */
+  readonly clients: readonly PlatformClient[];
 }
 
 /**

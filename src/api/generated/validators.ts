@@ -115,6 +115,99 @@ const schema11 = {
             additionalProperties: false,
           },
         },
+        platformAccess: {
+          type: 'object',
+          properties: {
+            clients: {
+              type: 'array',
+              minItems: 1,
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: {
+                  namespaceSelector: {
+                    type: 'object',
+                    properties: {
+                      matchLabels: {
+                        type: 'object',
+                        maxProperties: 32,
+                        additionalProperties: { type: 'string', maxLength: 63 },
+                      },
+                      matchExpressions: {
+                        type: 'array',
+                        maxItems: 16,
+                        items: {
+                          type: 'object',
+                          properties: {
+                            key: { type: 'string', maxLength: 317 },
+                            operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                            values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                          },
+                          required: ['key', 'operator'],
+                          additionalProperties: false,
+                        },
+                      },
+                    },
+                    required: [],
+                    additionalProperties: false,
+                  },
+                  podSelector: {
+                    type: 'object',
+                    properties: {
+                      matchLabels: {
+                        type: 'object',
+                        maxProperties: 32,
+                        additionalProperties: { type: 'string', maxLength: 63 },
+                      },
+                      matchExpressions: {
+                        type: 'array',
+                        maxItems: 16,
+                        items: {
+                          type: 'object',
+                          properties: {
+                            key: { type: 'string', maxLength: 317 },
+                            operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                            values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                          },
+                          required: ['key', 'operator'],
+                          additionalProperties: false,
+                        },
+                      },
+                    },
+                    required: [],
+                    additionalProperties: false,
+                  },
+                  ports: {
+                    type: 'array',
+                    minItems: 1,
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                        port: { type: 'integer', minimum: 1, maximum: 65535 },
+                        endPort: { type: 'integer', minimum: 1, maximum: 65535 },
+                      },
+                      required: ['protocol'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
+                required: ['namespaceSelector'],
+                additionalProperties: false,
+              },
+            },
+            subnets: {
+              type: 'array',
+              minItems: 1,
+              maxItems: 64,
+              uniqueItems: true,
+              items: { type: 'string', maxLength: 63 },
+            },
+          },
+          required: ['clients'],
+          additionalProperties: false,
+        },
         multicast: { type: 'string', enum: ['Flooded', 'Joined'] },
         exposedServices: {
           type: 'array',
@@ -1986,68 +2079,66 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.multicast !== undefined) {
-          const data41 = data3.multicast;
-          if (typeof data41 !== 'string') {
-            const err101 = {
-              instancePath: instancePath + '/spec/multicast',
-              schemaPath: '#/properties/spec/properties/multicast/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err101];
-            } else {
-              vErrors.push(err101);
-            }
-            errors++;
-          }
-          if (!(data41 === 'Flooded' || data41 === 'Joined')) {
-            const err102 = {
-              instancePath: instancePath + '/spec/multicast',
-              schemaPath: '#/properties/spec/properties/multicast/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema11.properties.spec.properties.multicast.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err102];
-            } else {
-              vErrors.push(err102);
-            }
-            errors++;
-          }
-        }
-        if (data3.exposedServices !== undefined) {
-          const data42 = data3.exposedServices;
-          if (Array.isArray(data42)) {
-            if (data42.length > 64) {
-              const err103 = {
-                instancePath: instancePath + '/spec/exposedServices',
-                schemaPath: '#/properties/spec/properties/exposedServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 64 },
-                message: 'must NOT have more than 64 items',
+        if (data3.platformAccess !== undefined) {
+          const data41 = data3.platformAccess;
+          if (data41 && typeof data41 == 'object' && !Array.isArray(data41)) {
+            if (data41.clients === undefined) {
+              const err101 = {
+                instancePath: instancePath + '/spec/platformAccess',
+                schemaPath: '#/properties/spec/properties/platformAccess/required',
+                keyword: 'required',
+                params: { missingProperty: 'clients' },
+                message: "must have required property '" + 'clients' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err103];
+                vErrors = [err101];
               } else {
-                vErrors.push(err103);
+                vErrors.push(err101);
               }
               errors++;
             }
-            const len10 = data42.length;
-            for (let i14 = 0; i14 < len10; i14++) {
-              const data43 = data42[i14];
-              if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-                if (data43.namespace === undefined) {
+            for (const key8 in data41) {
+              if (!(key8 === 'clients' || key8 === 'subnets')) {
+                const err102 = {
+                  instancePath: instancePath + '/spec/platformAccess',
+                  schemaPath: '#/properties/spec/properties/platformAccess/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key8 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err102];
+                } else {
+                  vErrors.push(err102);
+                }
+                errors++;
+              }
+            }
+            if (data41.clients !== undefined) {
+              const data42 = data41.clients;
+              if (Array.isArray(data42)) {
+                if (data42.length > 16) {
+                  const err103 = {
+                    instancePath: instancePath + '/spec/platformAccess/clients',
+                    schemaPath: '#/properties/spec/properties/platformAccess/properties/clients/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err103];
+                  } else {
+                    vErrors.push(err103);
+                  }
+                  errors++;
+                }
+                if (data42.length < 1) {
                   const err104 = {
-                    instancePath: instancePath + '/spec/exposedServices/' + i14,
-                    schemaPath: '#/properties/spec/properties/exposedServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespace' },
-                    message: "must have required property '" + 'namespace' + "'",
+                    instancePath: instancePath + '/spec/platformAccess/clients',
+                    schemaPath: '#/properties/spec/properties/platformAccess/properties/clients/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
                     vErrors = [err104];
@@ -2056,368 +2147,483 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data43.name === undefined) {
-                  const err105 = {
-                    instancePath: instancePath + '/spec/exposedServices/' + i14,
-                    schemaPath: '#/properties/spec/properties/exposedServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err105];
-                  } else {
-                    vErrors.push(err105);
-                  }
-                  errors++;
-                }
-                for (const key8 in data43) {
-                  if (!(key8 === 'namespace' || key8 === 'name')) {
-                    const err106 = {
-                      instancePath: instancePath + '/spec/exposedServices/' + i14,
-                      schemaPath: '#/properties/spec/properties/exposedServices/items/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key8 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err106];
-                    } else {
-                      vErrors.push(err106);
-                    }
-                    errors++;
-                  }
-                }
-                if (data43.namespace !== undefined) {
-                  const data44 = data43.namespace;
-                  if (typeof data44 === 'string') {
-                    if (data44.length > 63) {
-                      const err107 = {
-                        instancePath: instancePath + '/spec/exposedServices/' + i14 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/exposedServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
+                const len10 = data42.length;
+                for (let i14 = 0; i14 < len10; i14++) {
+                  const data43 = data42[i14];
+                  if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+                    if (data43.namespaceSelector === undefined) {
+                      const err105 = {
+                        instancePath: instancePath + '/spec/platformAccess/clients/' + i14,
+                        schemaPath: '#/properties/spec/properties/platformAccess/properties/clients/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'namespaceSelector' },
+                        message: "must have required property '" + 'namespaceSelector' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err107];
+                        vErrors = [err105];
                       } else {
-                        vErrors.push(err107);
+                        vErrors.push(err105);
                       }
                       errors++;
                     }
-                  } else {
-                    const err108 = {
-                      instancePath: instancePath + '/spec/exposedServices/' + i14 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/exposedServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err108];
-                    } else {
-                      vErrors.push(err108);
-                    }
-                    errors++;
-                  }
-                }
-                if (data43.name !== undefined) {
-                  const data45 = data43.name;
-                  if (typeof data45 === 'string') {
-                    if (data45.length > 63) {
-                      const err109 = {
-                        instancePath: instancePath + '/spec/exposedServices/' + i14 + '/name',
-                        schemaPath: '#/properties/spec/properties/exposedServices/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err109];
-                      } else {
-                        vErrors.push(err109);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err110 = {
-                      instancePath: instancePath + '/spec/exposedServices/' + i14 + '/name',
-                      schemaPath: '#/properties/spec/properties/exposedServices/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err110];
-                    } else {
-                      vErrors.push(err110);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err111 = {
-                  instancePath: instancePath + '/spec/exposedServices/' + i14,
-                  schemaPath: '#/properties/spec/properties/exposedServices/items/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err111];
-                } else {
-                  vErrors.push(err111);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err112 = {
-              instancePath: instancePath + '/spec/exposedServices',
-              schemaPath: '#/properties/spec/properties/exposedServices/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err112];
-            } else {
-              vErrors.push(err112);
-            }
-            errors++;
-          }
-        }
-        if (data3.sharedServices !== undefined) {
-          const data46 = data3.sharedServices;
-          if (Array.isArray(data46)) {
-            if (data46.length > 16) {
-              const err113 = {
-                instancePath: instancePath + '/spec/sharedServices',
-                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err113];
-              } else {
-                vErrors.push(err113);
-              }
-              errors++;
-            }
-            const len11 = data46.length;
-            for (let i15 = 0; i15 < len11; i15++) {
-              const data47 = data46[i15];
-              if (data47 && typeof data47 == 'object' && !Array.isArray(data47)) {
-                if (data47.namespace === undefined) {
-                  const err114 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i15,
-                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespace' },
-                    message: "must have required property '" + 'namespace' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err114];
-                  } else {
-                    vErrors.push(err114);
-                  }
-                  errors++;
-                }
-                if (data47.name === undefined) {
-                  const err115 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i15,
-                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err115];
-                  } else {
-                    vErrors.push(err115);
-                  }
-                  errors++;
-                }
-                if (data47.namespaceSelector === undefined) {
-                  const err116 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i15,
-                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespaceSelector' },
-                    message: "must have required property '" + 'namespaceSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err116];
-                  } else {
-                    vErrors.push(err116);
-                  }
-                  errors++;
-                }
-                for (const key9 in data47) {
-                  if (!(key9 === 'namespace' || key9 === 'name' || key9 === 'namespaceSelector')) {
-                    const err117 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i15,
-                      schemaPath: '#/properties/spec/properties/sharedServices/items/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key9 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err117];
-                    } else {
-                      vErrors.push(err117);
-                    }
-                    errors++;
-                  }
-                }
-                if (data47.namespace !== undefined) {
-                  const data48 = data47.namespace;
-                  if (typeof data48 === 'string') {
-                    if (data48.length > 63) {
-                      const err118 = {
-                        instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err118];
-                      } else {
-                        vErrors.push(err118);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err119 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err119];
-                    } else {
-                      vErrors.push(err119);
-                    }
-                    errors++;
-                  }
-                }
-                if (data47.name !== undefined) {
-                  const data49 = data47.name;
-                  if (typeof data49 === 'string') {
-                    if (data49.length > 63) {
-                      const err120 = {
-                        instancePath: instancePath + '/spec/sharedServices/' + i15 + '/name',
-                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err120];
-                      } else {
-                        vErrors.push(err120);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err121 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i15 + '/name',
-                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err121];
-                    } else {
-                      vErrors.push(err121);
-                    }
-                    errors++;
-                  }
-                }
-                if (data47.namespaceSelector !== undefined) {
-                  const data50 = data47.namespaceSelector;
-                  if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                    for (const key10 in data50) {
-                      if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
-                        const err122 = {
-                          instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector',
+                    for (const key9 in data43) {
+                      if (!(key9 === 'namespaceSelector' || key9 === 'podSelector' || key9 === 'ports')) {
+                        const err106 = {
+                          instancePath: instancePath + '/spec/platformAccess/clients/' + i14,
                           schemaPath:
-                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/additionalProperties',
+                            '#/properties/spec/properties/platformAccess/properties/clients/items/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key10 },
+                          params: { additionalProperty: key9 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err122];
+                          vErrors = [err106];
                         } else {
-                          vErrors.push(err122);
+                          vErrors.push(err106);
                         }
                         errors++;
                       }
                     }
-                    if (data50.matchLabels !== undefined) {
-                      const data51 = data50.matchLabels;
-                      if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-                        if (Object.keys(data51).length > 32) {
-                          const err123 = {
-                            instancePath:
-                              instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchLabels',
-                            schemaPath:
-                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
-                            keyword: 'maxProperties',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 properties',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err123];
-                          } else {
-                            vErrors.push(err123);
+                    if (data43.namespaceSelector !== undefined) {
+                      const data44 = data43.namespaceSelector;
+                      if (data44 && typeof data44 == 'object' && !Array.isArray(data44)) {
+                        for (const key10 in data44) {
+                          if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
+                            const err107 = {
+                              instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/namespaceSelector',
+                              schemaPath:
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key10 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err107];
+                            } else {
+                              vErrors.push(err107);
+                            }
+                            errors++;
                           }
-                          errors++;
                         }
-                        for (const key11 in data51) {
-                          const data52 = data51[key11];
-                          if (typeof data52 === 'string') {
-                            if (data52.length > 63) {
-                              const err124 = {
+                        if (data44.matchLabels !== undefined) {
+                          const data45 = data44.matchLabels;
+                          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
+                            if (Object.keys(data45).length > 32) {
+                              const err108 = {
                                 instancePath:
                                   instancePath +
-                                  '/spec/sharedServices/' +
-                                  i15 +
-                                  '/namespaceSelector/matchLabels/' +
-                                  key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                  '/spec/platformAccess/clients/' +
+                                  i14 +
+                                  '/namespaceSelector/matchLabels',
                                 schemaPath:
-                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 63 },
-                                message: 'must NOT have more than 63 characters',
+                                  '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                                keyword: 'maxProperties',
+                                params: { limit: 32 },
+                                message: 'must NOT have more than 32 properties',
                               };
                               if (vErrors === null) {
-                                vErrors = [err124];
+                                vErrors = [err108];
                               } else {
-                                vErrors.push(err124);
+                                vErrors.push(err108);
                               }
                               errors++;
+                            }
+                            for (const key11 in data45) {
+                              const data46 = data45[key11];
+                              if (typeof data46 === 'string') {
+                                if (data46.length > 63) {
+                                  const err109 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/namespaceSelector/matchLabels/' +
+                                      key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 63 },
+                                    message: 'must NOT have more than 63 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err109];
+                                  } else {
+                                    vErrors.push(err109);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err110 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/platformAccess/clients/' +
+                                    i14 +
+                                    '/namespaceSelector/matchLabels/' +
+                                    key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err110];
+                                } else {
+                                  vErrors.push(err110);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err111 = {
+                              instancePath:
+                                instancePath + '/spec/platformAccess/clients/' + i14 + '/namespaceSelector/matchLabels',
+                              schemaPath:
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err111];
+                            } else {
+                              vErrors.push(err111);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data44.matchExpressions !== undefined) {
+                          const data47 = data44.matchExpressions;
+                          if (Array.isArray(data47)) {
+                            if (data47.length > 16) {
+                              const err112 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/platformAccess/clients/' +
+                                  i14 +
+                                  '/namespaceSelector/matchExpressions',
+                                schemaPath:
+                                  '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 16 },
+                                message: 'must NOT have more than 16 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err112];
+                              } else {
+                                vErrors.push(err112);
+                              }
+                              errors++;
+                            }
+                            const len11 = data47.length;
+                            for (let i15 = 0; i15 < len11; i15++) {
+                              const data48 = data47[i15];
+                              if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
+                                if (data48.key === undefined) {
+                                  const err113 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i15,
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                    keyword: 'required',
+                                    params: { missingProperty: 'key' },
+                                    message: "must have required property '" + 'key' + "'",
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err113];
+                                  } else {
+                                    vErrors.push(err113);
+                                  }
+                                  errors++;
+                                }
+                                if (data48.operator === undefined) {
+                                  const err114 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i15,
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                    keyword: 'required',
+                                    params: { missingProperty: 'operator' },
+                                    message: "must have required property '" + 'operator' + "'",
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err114];
+                                  } else {
+                                    vErrors.push(err114);
+                                  }
+                                  errors++;
+                                }
+                                for (const key12 in data48) {
+                                  if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
+                                    const err115 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i15,
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                      keyword: 'additionalProperties',
+                                      params: { additionalProperty: key12 },
+                                      message: 'must NOT have additional properties',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err115];
+                                    } else {
+                                      vErrors.push(err115);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data48.key !== undefined) {
+                                  const data49 = data48.key;
+                                  if (typeof data49 === 'string') {
+                                    if (data49.length > 317) {
+                                      const err116 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/platformAccess/clients/' +
+                                          i14 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i15 +
+                                          '/key',
+                                        schemaPath:
+                                          '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 317 },
+                                        message: 'must NOT have more than 317 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err116];
+                                      } else {
+                                        vErrors.push(err116);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err117 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i15 +
+                                        '/key',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err117];
+                                    } else {
+                                      vErrors.push(err117);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data48.operator !== undefined) {
+                                  const data50 = data48.operator;
+                                  if (typeof data50 !== 'string') {
+                                    const err118 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i15 +
+                                        '/operator',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err118];
+                                    } else {
+                                      vErrors.push(err118);
+                                    }
+                                    errors++;
+                                  }
+                                  if (
+                                    !(
+                                      data50 === 'In' ||
+                                      data50 === 'NotIn' ||
+                                      data50 === 'Exists' ||
+                                      data50 === 'DoesNotExist'
+                                    )
+                                  ) {
+                                    const err119 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i15 +
+                                        '/operator',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                      keyword: 'enum',
+                                      params: {
+                                        allowedValues:
+                                          schema11.properties.spec.properties.platformAccess.properties.clients.items
+                                            .properties.namespaceSelector.properties.matchExpressions.items.properties
+                                            .operator.enum,
+                                      },
+                                      message: 'must be equal to one of the allowed values',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err119];
+                                    } else {
+                                      vErrors.push(err119);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data48.values !== undefined) {
+                                  const data51 = data48.values;
+                                  if (Array.isArray(data51)) {
+                                    if (data51.length > 32) {
+                                      const err120 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/platformAccess/clients/' +
+                                          i14 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i15 +
+                                          '/values',
+                                        schemaPath:
+                                          '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                        keyword: 'maxItems',
+                                        params: { limit: 32 },
+                                        message: 'must NOT have more than 32 items',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err120];
+                                      } else {
+                                        vErrors.push(err120);
+                                      }
+                                      errors++;
+                                    }
+                                    const len12 = data51.length;
+                                    for (let i16 = 0; i16 < len12; i16++) {
+                                      const data52 = data51[i16];
+                                      if (typeof data52 === 'string') {
+                                        if (data52.length > 63) {
+                                          const err121 = {
+                                            instancePath:
+                                              instancePath +
+                                              '/spec/platformAccess/clients/' +
+                                              i14 +
+                                              '/namespaceSelector/matchExpressions/' +
+                                              i15 +
+                                              '/values/' +
+                                              i16,
+                                            schemaPath:
+                                              '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                            keyword: 'maxLength',
+                                            params: { limit: 63 },
+                                            message: 'must NOT have more than 63 characters',
+                                          };
+                                          if (vErrors === null) {
+                                            vErrors = [err121];
+                                          } else {
+                                            vErrors.push(err121);
+                                          }
+                                          errors++;
+                                        }
+                                      } else {
+                                        const err122 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/platformAccess/clients/' +
+                                            i14 +
+                                            '/namespaceSelector/matchExpressions/' +
+                                            i15 +
+                                            '/values/' +
+                                            i16,
+                                          schemaPath:
+                                            '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                          keyword: 'type',
+                                          params: { type: 'string' },
+                                          message: 'must be string',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err122];
+                                        } else {
+                                          vErrors.push(err122);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                  } else {
+                                    const err123 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i15 +
+                                        '/values',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
+                                      keyword: 'type',
+                                      params: { type: 'array' },
+                                      message: 'must be array',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err123];
+                                    } else {
+                                      vErrors.push(err123);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err124 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/platformAccess/clients/' +
+                                    i14 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i15,
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'object' },
+                                  message: 'must be object',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err124];
+                                } else {
+                                  vErrors.push(err124);
+                                }
+                                errors++;
+                              }
                             }
                           } else {
                             const err125 = {
                               instancePath:
                                 instancePath +
-                                '/spec/sharedServices/' +
-                                i15 +
-                                '/namespaceSelector/matchLabels/' +
-                                key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                '/spec/platformAccess/clients/' +
+                                i14 +
+                                '/namespaceSelector/matchExpressions',
                               schemaPath:
-                                '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/type',
                               keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
+                              params: { type: 'array' },
+                              message: 'must be array',
                             };
                             if (vErrors === null) {
                               vErrors = [err125];
@@ -2429,9 +2635,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         }
                       } else {
                         const err126 = {
-                          instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchLabels',
+                          instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/namespaceSelector',
                           schemaPath:
-                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/type',
+                            '#/properties/spec/properties/platformAccess/properties/clients/items/properties/namespaceSelector/type',
                           keyword: 'type',
                           params: { type: 'object' },
                           message: 'must be object',
@@ -2444,43 +2650,39 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data50.matchExpressions !== undefined) {
-                      const data53 = data50.matchExpressions;
-                      if (Array.isArray(data53)) {
-                        if (data53.length > 16) {
-                          const err127 = {
-                            instancePath:
-                              instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchExpressions',
-                            schemaPath:
-                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err127];
-                          } else {
-                            vErrors.push(err127);
+                    if (data43.podSelector !== undefined) {
+                      const data53 = data43.podSelector;
+                      if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
+                        for (const key13 in data53) {
+                          if (!(key13 === 'matchLabels' || key13 === 'matchExpressions')) {
+                            const err127 = {
+                              instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/podSelector',
+                              schemaPath:
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key13 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err127];
+                            } else {
+                              vErrors.push(err127);
+                            }
+                            errors++;
                           }
-                          errors++;
                         }
-                        const len12 = data53.length;
-                        for (let i16 = 0; i16 < len12; i16++) {
-                          const data54 = data53[i16];
+                        if (data53.matchLabels !== undefined) {
+                          const data54 = data53.matchLabels;
                           if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                            if (data54.key === undefined) {
+                            if (Object.keys(data54).length > 32) {
                               const err128 = {
                                 instancePath:
-                                  instancePath +
-                                  '/spec/sharedServices/' +
-                                  i15 +
-                                  '/namespaceSelector/matchExpressions/' +
-                                  i16,
+                                  instancePath + '/spec/platformAccess/clients/' + i14 + '/podSelector/matchLabels',
                                 schemaPath:
-                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
-                                keyword: 'required',
-                                params: { missingProperty: 'key' },
-                                message: "must have required property '" + 'key' + "'",
+                                  '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/maxProperties',
+                                keyword: 'maxProperties',
+                                params: { limit: 32 },
+                                message: 'must NOT have more than 32 properties',
                               };
                               if (vErrors === null) {
                                 vErrors = [err128];
@@ -2489,41 +2691,43 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               }
                               errors++;
                             }
-                            if (data54.operator === undefined) {
-                              const err129 = {
-                                instancePath:
-                                  instancePath +
-                                  '/spec/sharedServices/' +
-                                  i15 +
-                                  '/namespaceSelector/matchExpressions/' +
-                                  i16,
-                                schemaPath:
-                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
-                                keyword: 'required',
-                                params: { missingProperty: 'operator' },
-                                message: "must have required property '" + 'operator' + "'",
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err129];
+                            for (const key14 in data54) {
+                              const data55 = data54[key14];
+                              if (typeof data55 === 'string') {
+                                if (data55.length > 63) {
+                                  const err129 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/podSelector/matchLabels/' +
+                                      key14.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/additionalProperties/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 63 },
+                                    message: 'must NOT have more than 63 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err129];
+                                  } else {
+                                    vErrors.push(err129);
+                                  }
+                                  errors++;
+                                }
                               } else {
-                                vErrors.push(err129);
-                              }
-                              errors++;
-                            }
-                            for (const key12 in data54) {
-                              if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
                                 const err130 = {
                                   instancePath:
                                     instancePath +
-                                    '/spec/sharedServices/' +
-                                    i15 +
-                                    '/namespaceSelector/matchExpressions/' +
-                                    i16,
+                                    '/spec/platformAccess/clients/' +
+                                    i14 +
+                                    '/podSelector/matchLabels/' +
+                                    key14.replace(/~/g, '~0').replace(/\//g, '~1'),
                                   schemaPath:
-                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
-                                  keyword: 'additionalProperties',
-                                  params: { additionalProperty: key12 },
-                                  message: 'must NOT have additional properties',
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/additionalProperties/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
                                 };
                                 if (vErrors === null) {
                                   vErrors = [err130];
@@ -2533,156 +2737,133 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                 errors++;
                               }
                             }
-                            if (data54.key !== undefined) {
-                              const data55 = data54.key;
-                              if (typeof data55 === 'string') {
-                                if (data55.length > 317) {
-                                  const err131 = {
-                                    instancePath:
-                                      instancePath +
-                                      '/spec/sharedServices/' +
-                                      i15 +
-                                      '/namespaceSelector/matchExpressions/' +
-                                      i16 +
-                                      '/key',
-                                    schemaPath:
-                                      '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                    keyword: 'maxLength',
-                                    params: { limit: 317 },
-                                    message: 'must NOT have more than 317 characters',
-                                  };
-                                  if (vErrors === null) {
-                                    vErrors = [err131];
-                                  } else {
-                                    vErrors.push(err131);
-                                  }
-                                  errors++;
-                                }
+                          } else {
+                            const err131 = {
+                              instancePath:
+                                instancePath + '/spec/platformAccess/clients/' + i14 + '/podSelector/matchLabels',
+                              schemaPath:
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err131];
+                            } else {
+                              vErrors.push(err131);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data53.matchExpressions !== undefined) {
+                          const data56 = data53.matchExpressions;
+                          if (Array.isArray(data56)) {
+                            if (data56.length > 16) {
+                              const err132 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/platformAccess/clients/' +
+                                  i14 +
+                                  '/podSelector/matchExpressions',
+                                schemaPath:
+                                  '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 16 },
+                                message: 'must NOT have more than 16 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err132];
                               } else {
-                                const err132 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/sharedServices/' +
-                                    i15 +
-                                    '/namespaceSelector/matchExpressions/' +
-                                    i16 +
-                                    '/key',
-                                  schemaPath:
-                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
-                                  keyword: 'type',
-                                  params: { type: 'string' },
-                                  message: 'must be string',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err132];
-                                } else {
-                                  vErrors.push(err132);
-                                }
-                                errors++;
+                                vErrors.push(err132);
                               }
+                              errors++;
                             }
-                            if (data54.operator !== undefined) {
-                              const data56 = data54.operator;
-                              if (typeof data56 !== 'string') {
-                                const err133 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/sharedServices/' +
-                                    i15 +
-                                    '/namespaceSelector/matchExpressions/' +
-                                    i16 +
-                                    '/operator',
-                                  schemaPath:
-                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
-                                  keyword: 'type',
-                                  params: { type: 'string' },
-                                  message: 'must be string',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err133];
-                                } else {
-                                  vErrors.push(err133);
-                                }
-                                errors++;
-                              }
-                              if (
-                                !(
-                                  data56 === 'In' ||
-                                  data56 === 'NotIn' ||
-                                  data56 === 'Exists' ||
-                                  data56 === 'DoesNotExist'
-                                )
-                              ) {
-                                const err134 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/sharedServices/' +
-                                    i15 +
-                                    '/namespaceSelector/matchExpressions/' +
-                                    i16 +
-                                    '/operator',
-                                  schemaPath:
-                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
-                                  keyword: 'enum',
-                                  params: {
-                                    allowedValues:
-                                      schema11.properties.spec.properties.sharedServices.items.properties
-                                        .namespaceSelector.properties.matchExpressions.items.properties.operator.enum,
-                                  },
-                                  message: 'must be equal to one of the allowed values',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err134];
-                                } else {
-                                  vErrors.push(err134);
-                                }
-                                errors++;
-                              }
-                            }
-                            if (data54.values !== undefined) {
-                              const data57 = data54.values;
-                              if (Array.isArray(data57)) {
-                                if (data57.length > 32) {
-                                  const err135 = {
+                            const len13 = data56.length;
+                            for (let i17 = 0; i17 < len13; i17++) {
+                              const data57 = data56[i17];
+                              if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
+                                if (data57.key === undefined) {
+                                  const err133 = {
                                     instancePath:
                                       instancePath +
-                                      '/spec/sharedServices/' +
-                                      i15 +
-                                      '/namespaceSelector/matchExpressions/' +
-                                      i16 +
-                                      '/values',
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/podSelector/matchExpressions/' +
+                                      i17,
                                     schemaPath:
-                                      '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
-                                    keyword: 'maxItems',
-                                    params: { limit: 32 },
-                                    message: 'must NOT have more than 32 items',
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/required',
+                                    keyword: 'required',
+                                    params: { missingProperty: 'key' },
+                                    message: "must have required property '" + 'key' + "'",
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err135];
+                                    vErrors = [err133];
                                   } else {
-                                    vErrors.push(err135);
+                                    vErrors.push(err133);
                                   }
                                   errors++;
                                 }
-                                const len13 = data57.length;
-                                for (let i17 = 0; i17 < len13; i17++) {
-                                  const data58 = data57[i17];
+                                if (data57.operator === undefined) {
+                                  const err134 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/podSelector/matchExpressions/' +
+                                      i17,
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/required',
+                                    keyword: 'required',
+                                    params: { missingProperty: 'operator' },
+                                    message: "must have required property '" + 'operator' + "'",
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err134];
+                                  } else {
+                                    vErrors.push(err134);
+                                  }
+                                  errors++;
+                                }
+                                for (const key15 in data57) {
+                                  if (!(key15 === 'key' || key15 === 'operator' || key15 === 'values')) {
+                                    const err135 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/podSelector/matchExpressions/' +
+                                        i17,
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/additionalProperties',
+                                      keyword: 'additionalProperties',
+                                      params: { additionalProperty: key15 },
+                                      message: 'must NOT have additional properties',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err135];
+                                    } else {
+                                      vErrors.push(err135);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data57.key !== undefined) {
+                                  const data58 = data57.key;
                                   if (typeof data58 === 'string') {
-                                    if (data58.length > 63) {
+                                    if (data58.length > 317) {
                                       const err136 = {
                                         instancePath:
                                           instancePath +
-                                          '/spec/sharedServices/' +
-                                          i15 +
-                                          '/namespaceSelector/matchExpressions/' +
-                                          i16 +
-                                          '/values/' +
-                                          i17,
+                                          '/spec/platformAccess/clients/' +
+                                          i14 +
+                                          '/podSelector/matchExpressions/' +
+                                          i17 +
+                                          '/key',
                                         schemaPath:
-                                          '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                          '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/key/maxLength',
                                         keyword: 'maxLength',
-                                        params: { limit: 63 },
-                                        message: 'must NOT have more than 63 characters',
+                                        params: { limit: 317 },
+                                        message: 'must NOT have more than 317 characters',
                                       };
                                       if (vErrors === null) {
                                         vErrors = [err136];
@@ -2695,14 +2876,13 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                     const err137 = {
                                       instancePath:
                                         instancePath +
-                                        '/spec/sharedServices/' +
-                                        i15 +
-                                        '/namespaceSelector/matchExpressions/' +
-                                        i16 +
-                                        '/values/' +
-                                        i17,
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/podSelector/matchExpressions/' +
+                                        i17 +
+                                        '/key',
                                       schemaPath:
-                                        '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/key/type',
                                       keyword: 'type',
                                       params: { type: 'string' },
                                       message: 'must be string',
@@ -2715,14 +2895,1399 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                     errors++;
                                   }
                                 }
+                                if (data57.operator !== undefined) {
+                                  const data59 = data57.operator;
+                                  if (typeof data59 !== 'string') {
+                                    const err138 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/podSelector/matchExpressions/' +
+                                        i17 +
+                                        '/operator',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err138];
+                                    } else {
+                                      vErrors.push(err138);
+                                    }
+                                    errors++;
+                                  }
+                                  if (
+                                    !(
+                                      data59 === 'In' ||
+                                      data59 === 'NotIn' ||
+                                      data59 === 'Exists' ||
+                                      data59 === 'DoesNotExist'
+                                    )
+                                  ) {
+                                    const err139 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/podSelector/matchExpressions/' +
+                                        i17 +
+                                        '/operator',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/operator/enum',
+                                      keyword: 'enum',
+                                      params: {
+                                        allowedValues:
+                                          schema11.properties.spec.properties.platformAccess.properties.clients.items
+                                            .properties.podSelector.properties.matchExpressions.items.properties
+                                            .operator.enum,
+                                      },
+                                      message: 'must be equal to one of the allowed values',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err139];
+                                    } else {
+                                      vErrors.push(err139);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data57.values !== undefined) {
+                                  const data60 = data57.values;
+                                  if (Array.isArray(data60)) {
+                                    if (data60.length > 32) {
+                                      const err140 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/platformAccess/clients/' +
+                                          i14 +
+                                          '/podSelector/matchExpressions/' +
+                                          i17 +
+                                          '/values',
+                                        schemaPath:
+                                          '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                        keyword: 'maxItems',
+                                        params: { limit: 32 },
+                                        message: 'must NOT have more than 32 items',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err140];
+                                      } else {
+                                        vErrors.push(err140);
+                                      }
+                                      errors++;
+                                    }
+                                    const len14 = data60.length;
+                                    for (let i18 = 0; i18 < len14; i18++) {
+                                      const data61 = data60[i18];
+                                      if (typeof data61 === 'string') {
+                                        if (data61.length > 63) {
+                                          const err141 = {
+                                            instancePath:
+                                              instancePath +
+                                              '/spec/platformAccess/clients/' +
+                                              i14 +
+                                              '/podSelector/matchExpressions/' +
+                                              i17 +
+                                              '/values/' +
+                                              i18,
+                                            schemaPath:
+                                              '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                            keyword: 'maxLength',
+                                            params: { limit: 63 },
+                                            message: 'must NOT have more than 63 characters',
+                                          };
+                                          if (vErrors === null) {
+                                            vErrors = [err141];
+                                          } else {
+                                            vErrors.push(err141);
+                                          }
+                                          errors++;
+                                        }
+                                      } else {
+                                        const err142 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/platformAccess/clients/' +
+                                            i14 +
+                                            '/podSelector/matchExpressions/' +
+                                            i17 +
+                                            '/values/' +
+                                            i18,
+                                          schemaPath:
+                                            '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/items/type',
+                                          keyword: 'type',
+                                          params: { type: 'string' },
+                                          message: 'must be string',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err142];
+                                        } else {
+                                          vErrors.push(err142);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                  } else {
+                                    const err143 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/platformAccess/clients/' +
+                                        i14 +
+                                        '/podSelector/matchExpressions/' +
+                                        i17 +
+                                        '/values',
+                                      schemaPath:
+                                        '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/type',
+                                      keyword: 'type',
+                                      params: { type: 'array' },
+                                      message: 'must be array',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err143];
+                                    } else {
+                                      vErrors.push(err143);
+                                    }
+                                    errors++;
+                                  }
+                                }
                               } else {
-                                const err138 = {
+                                const err144 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/platformAccess/clients/' +
+                                    i14 +
+                                    '/podSelector/matchExpressions/' +
+                                    i17,
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'object' },
+                                  message: 'must be object',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err144];
+                                } else {
+                                  vErrors.push(err144);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err145 = {
+                              instancePath:
+                                instancePath + '/spec/platformAccess/clients/' + i14 + '/podSelector/matchExpressions',
+                              schemaPath:
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err145];
+                            } else {
+                              vErrors.push(err145);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err146 = {
+                          instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/podSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/platformAccess/properties/clients/items/properties/podSelector/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err146];
+                        } else {
+                          vErrors.push(err146);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data43.ports !== undefined) {
+                      const data62 = data43.ports;
+                      if (Array.isArray(data62)) {
+                        if (data62.length > 16) {
+                          const err147 = {
+                            instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/ports',
+                            schemaPath:
+                              '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err147];
+                          } else {
+                            vErrors.push(err147);
+                          }
+                          errors++;
+                        }
+                        if (data62.length < 1) {
+                          const err148 = {
+                            instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/ports',
+                            schemaPath:
+                              '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/minItems',
+                            keyword: 'minItems',
+                            params: { limit: 1 },
+                            message: 'must NOT have fewer than 1 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err148];
+                          } else {
+                            vErrors.push(err148);
+                          }
+                          errors++;
+                        }
+                        const len15 = data62.length;
+                        for (let i19 = 0; i19 < len15; i19++) {
+                          const data63 = data62[i19];
+                          if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                            if (data63.protocol === undefined) {
+                              const err149 = {
+                                instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19,
+                                schemaPath:
+                                  '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'protocol' },
+                                message: "must have required property '" + 'protocol' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err149];
+                              } else {
+                                vErrors.push(err149);
+                              }
+                              errors++;
+                            }
+                            for (const key16 in data63) {
+                              if (!(key16 === 'protocol' || key16 === 'port' || key16 === 'endPort')) {
+                                const err150 = {
+                                  instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19,
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key16 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err150];
+                                } else {
+                                  vErrors.push(err150);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data63.protocol !== undefined) {
+                              const data64 = data63.protocol;
+                              if (typeof data64 !== 'string') {
+                                const err151 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/platformAccess/clients/' +
+                                    i14 +
+                                    '/ports/' +
+                                    i19 +
+                                    '/protocol',
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/protocol/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err151];
+                                } else {
+                                  vErrors.push(err151);
+                                }
+                                errors++;
+                              }
+                              if (!(data64 === 'TCP' || data64 === 'UDP' || data64 === 'SCTP')) {
+                                const err152 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/platformAccess/clients/' +
+                                    i14 +
+                                    '/ports/' +
+                                    i19 +
+                                    '/protocol',
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/protocol/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema11.properties.spec.properties.platformAccess.properties.clients.items
+                                        .properties.ports.items.properties.protocol.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err152];
+                                } else {
+                                  vErrors.push(err152);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data63.port !== undefined) {
+                              const data65 = data63.port;
+                              if (!(typeof data65 == 'number' && !(data65 % 1) && !isNaN(data65) && isFinite(data65))) {
+                                const err153 = {
+                                  instancePath:
+                                    instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19 + '/port',
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/port/type',
+                                  keyword: 'type',
+                                  params: { type: 'integer' },
+                                  message: 'must be integer',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err153];
+                                } else {
+                                  vErrors.push(err153);
+                                }
+                                errors++;
+                              }
+                              if (typeof data65 == 'number' && isFinite(data65)) {
+                                if (data65 > 65535 || isNaN(data65)) {
+                                  const err154 = {
+                                    instancePath:
+                                      instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19 + '/port',
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/port/maximum',
+                                    keyword: 'maximum',
+                                    params: { comparison: '<=', limit: 65535 },
+                                    message: 'must be <= 65535',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err154];
+                                  } else {
+                                    vErrors.push(err154);
+                                  }
+                                  errors++;
+                                }
+                                if (data65 < 1 || isNaN(data65)) {
+                                  const err155 = {
+                                    instancePath:
+                                      instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19 + '/port',
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/port/minimum',
+                                    keyword: 'minimum',
+                                    params: { comparison: '>=', limit: 1 },
+                                    message: 'must be >= 1',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err155];
+                                  } else {
+                                    vErrors.push(err155);
+                                  }
+                                  errors++;
+                                }
+                              }
+                            }
+                            if (data63.endPort !== undefined) {
+                              const data66 = data63.endPort;
+                              if (!(typeof data66 == 'number' && !(data66 % 1) && !isNaN(data66) && isFinite(data66))) {
+                                const err156 = {
+                                  instancePath:
+                                    instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19 + '/endPort',
+                                  schemaPath:
+                                    '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/endPort/type',
+                                  keyword: 'type',
+                                  params: { type: 'integer' },
+                                  message: 'must be integer',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err156];
+                                } else {
+                                  vErrors.push(err156);
+                                }
+                                errors++;
+                              }
+                              if (typeof data66 == 'number' && isFinite(data66)) {
+                                if (data66 > 65535 || isNaN(data66)) {
+                                  const err157 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/ports/' +
+                                      i19 +
+                                      '/endPort',
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/endPort/maximum',
+                                    keyword: 'maximum',
+                                    params: { comparison: '<=', limit: 65535 },
+                                    message: 'must be <= 65535',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err157];
+                                  } else {
+                                    vErrors.push(err157);
+                                  }
+                                  errors++;
+                                }
+                                if (data66 < 1 || isNaN(data66)) {
+                                  const err158 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/platformAccess/clients/' +
+                                      i14 +
+                                      '/ports/' +
+                                      i19 +
+                                      '/endPort',
+                                    schemaPath:
+                                      '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/properties/endPort/minimum',
+                                    keyword: 'minimum',
+                                    params: { comparison: '>=', limit: 1 },
+                                    message: 'must be >= 1',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err158];
+                                  } else {
+                                    vErrors.push(err158);
+                                  }
+                                  errors++;
+                                }
+                              }
+                            }
+                          } else {
+                            const err159 = {
+                              instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/ports/' + i19,
+                              schemaPath:
+                                '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err159];
+                            } else {
+                              vErrors.push(err159);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err160 = {
+                          instancePath: instancePath + '/spec/platformAccess/clients/' + i14 + '/ports',
+                          schemaPath:
+                            '#/properties/spec/properties/platformAccess/properties/clients/items/properties/ports/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err160];
+                        } else {
+                          vErrors.push(err160);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err161 = {
+                      instancePath: instancePath + '/spec/platformAccess/clients/' + i14,
+                      schemaPath: '#/properties/spec/properties/platformAccess/properties/clients/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err161];
+                    } else {
+                      vErrors.push(err161);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err162 = {
+                  instancePath: instancePath + '/spec/platformAccess/clients',
+                  schemaPath: '#/properties/spec/properties/platformAccess/properties/clients/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err162];
+                } else {
+                  vErrors.push(err162);
+                }
+                errors++;
+              }
+            }
+            if (data41.subnets !== undefined) {
+              const data67 = data41.subnets;
+              if (Array.isArray(data67)) {
+                if (data67.length > 64) {
+                  const err163 = {
+                    instancePath: instancePath + '/spec/platformAccess/subnets',
+                    schemaPath: '#/properties/spec/properties/platformAccess/properties/subnets/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 64 },
+                    message: 'must NOT have more than 64 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err163];
+                  } else {
+                    vErrors.push(err163);
+                  }
+                  errors++;
+                }
+                if (data67.length < 1) {
+                  const err164 = {
+                    instancePath: instancePath + '/spec/platformAccess/subnets',
+                    schemaPath: '#/properties/spec/properties/platformAccess/properties/subnets/minItems',
+                    keyword: 'minItems',
+                    params: { limit: 1 },
+                    message: 'must NOT have fewer than 1 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err164];
+                  } else {
+                    vErrors.push(err164);
+                  }
+                  errors++;
+                }
+                const len16 = data67.length;
+                for (let i20 = 0; i20 < len16; i20++) {
+                  const data68 = data67[i20];
+                  if (typeof data68 === 'string') {
+                    if (data68.length > 63) {
+                      const err165 = {
+                        instancePath: instancePath + '/spec/platformAccess/subnets/' + i20,
+                        schemaPath: '#/properties/spec/properties/platformAccess/properties/subnets/items/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err165];
+                      } else {
+                        vErrors.push(err165);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err166 = {
+                      instancePath: instancePath + '/spec/platformAccess/subnets/' + i20,
+                      schemaPath: '#/properties/spec/properties/platformAccess/properties/subnets/items/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err166];
+                    } else {
+                      vErrors.push(err166);
+                    }
+                    errors++;
+                  }
+                }
+                let i21 = data67.length;
+                let j4;
+                if (i21 > 1) {
+                  const indices4 = {};
+                  for (; i21--; ) {
+                    const item4 = data67[i21];
+                    if (typeof item4 !== 'string') {
+                      continue;
+                    }
+                    if (typeof indices4[item4] == 'number') {
+                      j4 = indices4[item4];
+                      const err167 = {
+                        instancePath: instancePath + '/spec/platformAccess/subnets',
+                        schemaPath: '#/properties/spec/properties/platformAccess/properties/subnets/uniqueItems',
+                        keyword: 'uniqueItems',
+                        params: { i: i21, j: j4 },
+                        message: 'must NOT have duplicate items (items ## ' + j4 + ' and ' + i21 + ' are identical)',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err167];
+                      } else {
+                        vErrors.push(err167);
+                      }
+                      errors++;
+                      break;
+                    }
+                    indices4[item4] = i21;
+                  }
+                }
+              } else {
+                const err168 = {
+                  instancePath: instancePath + '/spec/platformAccess/subnets',
+                  schemaPath: '#/properties/spec/properties/platformAccess/properties/subnets/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err168];
+                } else {
+                  vErrors.push(err168);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err169 = {
+              instancePath: instancePath + '/spec/platformAccess',
+              schemaPath: '#/properties/spec/properties/platformAccess/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err169];
+            } else {
+              vErrors.push(err169);
+            }
+            errors++;
+          }
+        }
+        if (data3.multicast !== undefined) {
+          const data69 = data3.multicast;
+          if (typeof data69 !== 'string') {
+            const err170 = {
+              instancePath: instancePath + '/spec/multicast',
+              schemaPath: '#/properties/spec/properties/multicast/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err170];
+            } else {
+              vErrors.push(err170);
+            }
+            errors++;
+          }
+          if (!(data69 === 'Flooded' || data69 === 'Joined')) {
+            const err171 = {
+              instancePath: instancePath + '/spec/multicast',
+              schemaPath: '#/properties/spec/properties/multicast/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema11.properties.spec.properties.multicast.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err171];
+            } else {
+              vErrors.push(err171);
+            }
+            errors++;
+          }
+        }
+        if (data3.exposedServices !== undefined) {
+          const data70 = data3.exposedServices;
+          if (Array.isArray(data70)) {
+            if (data70.length > 64) {
+              const err172 = {
+                instancePath: instancePath + '/spec/exposedServices',
+                schemaPath: '#/properties/spec/properties/exposedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 64 },
+                message: 'must NOT have more than 64 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err172];
+              } else {
+                vErrors.push(err172);
+              }
+              errors++;
+            }
+            const len17 = data70.length;
+            for (let i22 = 0; i22 < len17; i22++) {
+              const data71 = data70[i22];
+              if (data71 && typeof data71 == 'object' && !Array.isArray(data71)) {
+                if (data71.namespace === undefined) {
+                  const err173 = {
+                    instancePath: instancePath + '/spec/exposedServices/' + i22,
+                    schemaPath: '#/properties/spec/properties/exposedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err173];
+                  } else {
+                    vErrors.push(err173);
+                  }
+                  errors++;
+                }
+                if (data71.name === undefined) {
+                  const err174 = {
+                    instancePath: instancePath + '/spec/exposedServices/' + i22,
+                    schemaPath: '#/properties/spec/properties/exposedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err174];
+                  } else {
+                    vErrors.push(err174);
+                  }
+                  errors++;
+                }
+                for (const key17 in data71) {
+                  if (!(key17 === 'namespace' || key17 === 'name')) {
+                    const err175 = {
+                      instancePath: instancePath + '/spec/exposedServices/' + i22,
+                      schemaPath: '#/properties/spec/properties/exposedServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key17 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err175];
+                    } else {
+                      vErrors.push(err175);
+                    }
+                    errors++;
+                  }
+                }
+                if (data71.namespace !== undefined) {
+                  const data72 = data71.namespace;
+                  if (typeof data72 === 'string') {
+                    if (data72.length > 63) {
+                      const err176 = {
+                        instancePath: instancePath + '/spec/exposedServices/' + i22 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/exposedServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err176];
+                      } else {
+                        vErrors.push(err176);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err177 = {
+                      instancePath: instancePath + '/spec/exposedServices/' + i22 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/exposedServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err177];
+                    } else {
+                      vErrors.push(err177);
+                    }
+                    errors++;
+                  }
+                }
+                if (data71.name !== undefined) {
+                  const data73 = data71.name;
+                  if (typeof data73 === 'string') {
+                    if (data73.length > 63) {
+                      const err178 = {
+                        instancePath: instancePath + '/spec/exposedServices/' + i22 + '/name',
+                        schemaPath: '#/properties/spec/properties/exposedServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err178];
+                      } else {
+                        vErrors.push(err178);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err179 = {
+                      instancePath: instancePath + '/spec/exposedServices/' + i22 + '/name',
+                      schemaPath: '#/properties/spec/properties/exposedServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err179];
+                    } else {
+                      vErrors.push(err179);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err180 = {
+                  instancePath: instancePath + '/spec/exposedServices/' + i22,
+                  schemaPath: '#/properties/spec/properties/exposedServices/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err180];
+                } else {
+                  vErrors.push(err180);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err181 = {
+              instancePath: instancePath + '/spec/exposedServices',
+              schemaPath: '#/properties/spec/properties/exposedServices/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err181];
+            } else {
+              vErrors.push(err181);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServices !== undefined) {
+          const data74 = data3.sharedServices;
+          if (Array.isArray(data74)) {
+            if (data74.length > 16) {
+              const err182 = {
+                instancePath: instancePath + '/spec/sharedServices',
+                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err182];
+              } else {
+                vErrors.push(err182);
+              }
+              errors++;
+            }
+            const len18 = data74.length;
+            for (let i23 = 0; i23 < len18; i23++) {
+              const data75 = data74[i23];
+              if (data75 && typeof data75 == 'object' && !Array.isArray(data75)) {
+                if (data75.namespace === undefined) {
+                  const err183 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i23,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err183];
+                  } else {
+                    vErrors.push(err183);
+                  }
+                  errors++;
+                }
+                if (data75.name === undefined) {
+                  const err184 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i23,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err184];
+                  } else {
+                    vErrors.push(err184);
+                  }
+                  errors++;
+                }
+                if (data75.namespaceSelector === undefined) {
+                  const err185 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i23,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err185];
+                  } else {
+                    vErrors.push(err185);
+                  }
+                  errors++;
+                }
+                for (const key18 in data75) {
+                  if (!(key18 === 'namespace' || key18 === 'name' || key18 === 'namespaceSelector')) {
+                    const err186 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i23,
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key18 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err186];
+                    } else {
+                      vErrors.push(err186);
+                    }
+                    errors++;
+                  }
+                }
+                if (data75.namespace !== undefined) {
+                  const data76 = data75.namespace;
+                  if (typeof data76 === 'string') {
+                    if (data76.length > 63) {
+                      const err187 = {
+                        instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err187];
+                      } else {
+                        vErrors.push(err187);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err188 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err188];
+                    } else {
+                      vErrors.push(err188);
+                    }
+                    errors++;
+                  }
+                }
+                if (data75.name !== undefined) {
+                  const data77 = data75.name;
+                  if (typeof data77 === 'string') {
+                    if (data77.length > 63) {
+                      const err189 = {
+                        instancePath: instancePath + '/spec/sharedServices/' + i23 + '/name',
+                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err189];
+                      } else {
+                        vErrors.push(err189);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err190 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i23 + '/name',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err190];
+                    } else {
+                      vErrors.push(err190);
+                    }
+                    errors++;
+                  }
+                }
+                if (data75.namespaceSelector !== undefined) {
+                  const data78 = data75.namespaceSelector;
+                  if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
+                    for (const key19 in data78) {
+                      if (!(key19 === 'matchLabels' || key19 === 'matchExpressions')) {
+                        const err191 = {
+                          instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key19 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err191];
+                        } else {
+                          vErrors.push(err191);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data78.matchLabels !== undefined) {
+                      const data79 = data78.matchLabels;
+                      if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
+                        if (Object.keys(data79).length > 32) {
+                          const err192 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err192];
+                          } else {
+                            vErrors.push(err192);
+                          }
+                          errors++;
+                        }
+                        for (const key20 in data79) {
+                          const data80 = data79[key20];
+                          if (typeof data80 === 'string') {
+                            if (data80.length > 63) {
+                              const err193 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i23 +
+                                  '/namespaceSelector/matchLabels/' +
+                                  key20.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err193];
+                              } else {
+                                vErrors.push(err193);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err194 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServices/' +
+                                i23 +
+                                '/namespaceSelector/matchLabels/' +
+                                key20.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err194];
+                            } else {
+                              vErrors.push(err194);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err195 = {
+                          instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err195];
+                        } else {
+                          vErrors.push(err195);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data78.matchExpressions !== undefined) {
+                      const data81 = data78.matchExpressions;
+                      if (Array.isArray(data81)) {
+                        if (data81.length > 16) {
+                          const err196 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err196];
+                          } else {
+                            vErrors.push(err196);
+                          }
+                          errors++;
+                        }
+                        const len19 = data81.length;
+                        for (let i24 = 0; i24 < len19; i24++) {
+                          const data82 = data81[i24];
+                          if (data82 && typeof data82 == 'object' && !Array.isArray(data82)) {
+                            if (data82.key === undefined) {
+                              const err197 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i23 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i24,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err197];
+                              } else {
+                                vErrors.push(err197);
+                              }
+                              errors++;
+                            }
+                            if (data82.operator === undefined) {
+                              const err198 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i23 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i24,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err198];
+                              } else {
+                                vErrors.push(err198);
+                              }
+                              errors++;
+                            }
+                            for (const key21 in data82) {
+                              if (!(key21 === 'key' || key21 === 'operator' || key21 === 'values')) {
+                                const err199 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/sharedServices/' +
-                                    i15 +
+                                    i23 +
                                     '/namespaceSelector/matchExpressions/' +
-                                    i16 +
+                                    i24,
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key21 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err199];
+                                } else {
+                                  vErrors.push(err199);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data82.key !== undefined) {
+                              const data83 = data82.key;
+                              if (typeof data83 === 'string') {
+                                if (data83.length > 317) {
+                                  const err200 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServices/' +
+                                      i23 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i24 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err200];
+                                  } else {
+                                    vErrors.push(err200);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err201 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i23 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err201];
+                                } else {
+                                  vErrors.push(err201);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data82.operator !== undefined) {
+                              const data84 = data82.operator;
+                              if (typeof data84 !== 'string') {
+                                const err202 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i23 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err202];
+                                } else {
+                                  vErrors.push(err202);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data84 === 'In' ||
+                                  data84 === 'NotIn' ||
+                                  data84 === 'Exists' ||
+                                  data84 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err203 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i23 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema11.properties.spec.properties.sharedServices.items.properties
+                                        .namespaceSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err203];
+                                } else {
+                                  vErrors.push(err203);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data82.values !== undefined) {
+                              const data85 = data82.values;
+                              if (Array.isArray(data85)) {
+                                if (data85.length > 32) {
+                                  const err204 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServices/' +
+                                      i23 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i24 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err204];
+                                  } else {
+                                    vErrors.push(err204);
+                                  }
+                                  errors++;
+                                }
+                                const len20 = data85.length;
+                                for (let i25 = 0; i25 < len20; i25++) {
+                                  const data86 = data85[i25];
+                                  if (typeof data86 === 'string') {
+                                    if (data86.length > 63) {
+                                      const err205 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/sharedServices/' +
+                                          i23 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i24 +
+                                          '/values/' +
+                                          i25,
+                                        schemaPath:
+                                          '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err205];
+                                      } else {
+                                        vErrors.push(err205);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err206 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/sharedServices/' +
+                                        i23 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i24 +
+                                        '/values/' +
+                                        i25,
+                                      schemaPath:
+                                        '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err206];
+                                    } else {
+                                      vErrors.push(err206);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err207 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i23 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i24 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
@@ -2731,21 +4296,21 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err138];
+                                  vErrors = [err207];
                                 } else {
-                                  vErrors.push(err138);
+                                  vErrors.push(err207);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err139 = {
+                            const err208 = {
                               instancePath:
                                 instancePath +
                                 '/spec/sharedServices/' +
-                                i15 +
+                                i23 +
                                 '/namespaceSelector/matchExpressions/' +
-                                i16,
+                                i24,
                               schemaPath:
                                 '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -2753,17 +4318,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err139];
+                              vErrors = [err208];
                             } else {
-                              vErrors.push(err139);
+                              vErrors.push(err208);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err140 = {
+                        const err209 = {
                           instancePath:
-                            instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector/matchExpressions',
+                            instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/type',
                           keyword: 'type',
@@ -2771,47 +4336,47 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err140];
+                          vErrors = [err209];
                         } else {
-                          vErrors.push(err140);
+                          vErrors.push(err209);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err141 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i15 + '/namespaceSelector',
+                    const err210 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector',
                       schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err141];
+                      vErrors = [err210];
                     } else {
-                      vErrors.push(err141);
+                      vErrors.push(err210);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err142 = {
-                  instancePath: instancePath + '/spec/sharedServices/' + i15,
+                const err211 = {
+                  instancePath: instancePath + '/spec/sharedServices/' + i23,
                   schemaPath: '#/properties/spec/properties/sharedServices/items/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err142];
+                  vErrors = [err211];
                 } else {
-                  vErrors.push(err142);
+                  vErrors.push(err211);
                 }
                 errors++;
               }
             }
           } else {
-            const err143 = {
+            const err212 = {
               instancePath: instancePath + '/spec/sharedServices',
               schemaPath: '#/properties/spec/properties/sharedServices/type',
               keyword: 'type',
@@ -2819,18 +4384,18 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err143];
+              vErrors = [err212];
             } else {
-              vErrors.push(err143);
+              vErrors.push(err212);
             }
             errors++;
           }
         }
         if (data3.allowedPrivateCidrs !== undefined) {
-          const data59 = data3.allowedPrivateCidrs;
-          if (Array.isArray(data59)) {
-            if (data59.length > 64) {
-              const err144 = {
+          const data87 = data3.allowedPrivateCidrs;
+          if (Array.isArray(data87)) {
+            if (data87.length > 64) {
+              const err213 = {
                 instancePath: instancePath + '/spec/allowedPrivateCidrs',
                 schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/maxItems',
                 keyword: 'maxItems',
@@ -2838,14 +4403,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 64 items',
               };
               if (vErrors === null) {
-                vErrors = [err144];
+                vErrors = [err213];
               } else {
-                vErrors.push(err144);
+                vErrors.push(err213);
               }
               errors++;
             }
-            if (data59.length < 1) {
-              const err145 = {
+            if (data87.length < 1) {
+              const err214 = {
                 instancePath: instancePath + '/spec/allowedPrivateCidrs',
                 schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/minItems',
                 keyword: 'minItems',
@@ -2853,78 +4418,78 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err145];
+                vErrors = [err214];
               } else {
-                vErrors.push(err145);
+                vErrors.push(err214);
               }
               errors++;
             }
-            const len14 = data59.length;
-            for (let i18 = 0; i18 < len14; i18++) {
-              const data60 = data59[i18];
-              if (typeof data60 === 'string') {
-                if (data60.length > 64) {
-                  const err146 = {
-                    instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i18,
+            const len21 = data87.length;
+            for (let i26 = 0; i26 < len21; i26++) {
+              const data88 = data87[i26];
+              if (typeof data88 === 'string') {
+                if (data88.length > 64) {
+                  const err215 = {
+                    instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i26,
                     schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/items/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 64 },
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err146];
+                    vErrors = [err215];
                   } else {
-                    vErrors.push(err146);
+                    vErrors.push(err215);
                   }
                   errors++;
                 }
               } else {
-                const err147 = {
-                  instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i18,
+                const err216 = {
+                  instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i26,
                   schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/items/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err147];
+                  vErrors = [err216];
                 } else {
-                  vErrors.push(err147);
+                  vErrors.push(err216);
                 }
                 errors++;
               }
             }
-            let i19 = data59.length;
-            let j4;
-            if (i19 > 1) {
-              const indices4 = {};
-              for (; i19--; ) {
-                const item4 = data59[i19];
-                if (typeof item4 !== 'string') {
+            let i27 = data87.length;
+            let j5;
+            if (i27 > 1) {
+              const indices5 = {};
+              for (; i27--; ) {
+                const item5 = data87[i27];
+                if (typeof item5 !== 'string') {
                   continue;
                 }
-                if (typeof indices4[item4] == 'number') {
-                  j4 = indices4[item4];
-                  const err148 = {
+                if (typeof indices5[item5] == 'number') {
+                  j5 = indices5[item5];
+                  const err217 = {
                     instancePath: instancePath + '/spec/allowedPrivateCidrs',
                     schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/uniqueItems',
                     keyword: 'uniqueItems',
-                    params: { i: i19, j: j4 },
-                    message: 'must NOT have duplicate items (items ## ' + j4 + ' and ' + i19 + ' are identical)',
+                    params: { i: i27, j: j5 },
+                    message: 'must NOT have duplicate items (items ## ' + j5 + ' and ' + i27 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err148];
+                    vErrors = [err217];
                   } else {
-                    vErrors.push(err148);
+                    vErrors.push(err217);
                   }
                   errors++;
                   break;
                 }
-                indices4[item4] = i19;
+                indices5[item5] = i27;
               }
             }
           } else {
-            const err149 = {
+            const err218 = {
               instancePath: instancePath + '/spec/allowedPrivateCidrs',
               schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/type',
               keyword: 'type',
@@ -2932,17 +4497,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err149];
+              vErrors = [err218];
             } else {
-              vErrors.push(err149);
+              vErrors.push(err218);
             }
             errors++;
           }
         }
         if (data3.connectionsPerNode !== undefined) {
-          const data61 = data3.connectionsPerNode;
-          if (!(typeof data61 == 'number' && !(data61 % 1) && !isNaN(data61) && isFinite(data61))) {
-            const err150 = {
+          const data89 = data3.connectionsPerNode;
+          if (!(typeof data89 == 'number' && !(data89 % 1) && !isNaN(data89) && isFinite(data89))) {
+            const err219 = {
               instancePath: instancePath + '/spec/connectionsPerNode',
               schemaPath: '#/properties/spec/properties/connectionsPerNode/type',
               keyword: 'type',
@@ -2950,15 +4515,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err150];
+              vErrors = [err219];
             } else {
-              vErrors.push(err150);
+              vErrors.push(err219);
             }
             errors++;
           }
-          if (typeof data61 == 'number' && isFinite(data61)) {
-            if (data61 > 1048576 || isNaN(data61)) {
-              const err151 = {
+          if (typeof data89 == 'number' && isFinite(data89)) {
+            if (data89 > 1048576 || isNaN(data89)) {
+              const err220 = {
                 instancePath: instancePath + '/spec/connectionsPerNode',
                 schemaPath: '#/properties/spec/properties/connectionsPerNode/maximum',
                 keyword: 'maximum',
@@ -2966,14 +4531,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 1048576',
               };
               if (vErrors === null) {
-                vErrors = [err151];
+                vErrors = [err220];
               } else {
-                vErrors.push(err151);
+                vErrors.push(err220);
               }
               errors++;
             }
-            if (data61 < 1 || isNaN(data61)) {
-              const err152 = {
+            if (data89 < 1 || isNaN(data89)) {
+              const err221 = {
                 instancePath: instancePath + '/spec/connectionsPerNode',
                 schemaPath: '#/properties/spec/properties/connectionsPerNode/minimum',
                 keyword: 'minimum',
@@ -2981,16 +4546,16 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 1',
               };
               if (vErrors === null) {
-                vErrors = [err152];
+                vErrors = [err221];
               } else {
-                vErrors.push(err152);
+                vErrors.push(err221);
               }
               errors++;
             }
           }
         }
       } else {
-        const err153 = {
+        const err222 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -2998,17 +4563,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err153];
+          vErrors = [err222];
         } else {
-          vErrors.push(err153);
+          vErrors.push(err222);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data62 = data.status;
-      if (!(data62 && typeof data62 == 'object' && !Array.isArray(data62))) {
-        const err154 = {
+      const data90 = data.status;
+      if (!(data90 && typeof data90 == 'object' && !Array.isArray(data90))) {
+        const err223 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -3016,15 +4581,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err154];
+          vErrors = [err223];
         } else {
-          vErrors.push(err154);
+          vErrors.push(err223);
         }
         errors++;
       }
     }
   } else {
-    const err155 = {
+    const err224 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -3032,9 +4597,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err155];
+      vErrors = [err224];
     } else {
-      vErrors.push(err155);
+      vErrors.push(err224);
     }
     errors++;
   }
@@ -10755,6 +12320,92 @@ const schema15 = {
         vpc: {
           type: 'object',
           properties: {
+            platformAccess: {
+              type: 'object',
+              properties: {
+                clients: {
+                  type: 'array',
+                  minItems: 1,
+                  maxItems: 16,
+                  items: {
+                    type: 'object',
+                    properties: {
+                      namespaceSelector: {
+                        type: 'object',
+                        properties: {
+                          matchLabels: {
+                            type: 'object',
+                            maxProperties: 32,
+                            additionalProperties: { type: 'string', maxLength: 63 },
+                          },
+                          matchExpressions: {
+                            type: 'array',
+                            maxItems: 16,
+                            items: {
+                              type: 'object',
+                              properties: {
+                                key: { type: 'string', maxLength: 317 },
+                                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                                values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                              },
+                              required: ['key', 'operator'],
+                              additionalProperties: false,
+                            },
+                          },
+                        },
+                        required: [],
+                        additionalProperties: false,
+                      },
+                      podSelector: {
+                        type: 'object',
+                        properties: {
+                          matchLabels: {
+                            type: 'object',
+                            maxProperties: 32,
+                            additionalProperties: { type: 'string', maxLength: 63 },
+                          },
+                          matchExpressions: {
+                            type: 'array',
+                            maxItems: 16,
+                            items: {
+                              type: 'object',
+                              properties: {
+                                key: { type: 'string', maxLength: 317 },
+                                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                                values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                              },
+                              required: ['key', 'operator'],
+                              additionalProperties: false,
+                            },
+                          },
+                        },
+                        required: [],
+                        additionalProperties: false,
+                      },
+                      ports: {
+                        type: 'array',
+                        minItems: 1,
+                        maxItems: 16,
+                        items: {
+                          type: 'object',
+                          properties: {
+                            protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                            port: { type: 'integer', minimum: 1, maximum: 65535 },
+                            endPort: { type: 'integer', minimum: 1, maximum: 65535 },
+                          },
+                          required: ['protocol'],
+                          additionalProperties: false,
+                        },
+                      },
+                    },
+                    required: ['namespaceSelector'],
+                    additionalProperties: false,
+                  },
+                },
+              },
+              required: ['clients'],
+              additionalProperties: false,
+            },
             clusterServices: {
               type: 'array',
               maxItems: 16,
@@ -11684,7 +13335,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           const data15 = data3.vpc;
           if (data15 && typeof data15 == 'object' && !Array.isArray(data15)) {
             for (const key4 in data15) {
-              if (!(key4 === 'clusterServices' || key4 === 'allowedPrivateCidrs' || key4 === 'connectionsPerNode')) {
+              if (
+                !(
+                  key4 === 'platformAccess' ||
+                  key4 === 'clusterServices' ||
+                  key4 === 'allowedPrivateCidrs' ||
+                  key4 === 'connectionsPerNode'
+                )
+              ) {
                 const err42 = {
                   instancePath: instancePath + '/spec/vpc',
                   schemaPath: '#/properties/spec/properties/vpc/additionalProperties',
@@ -11700,16 +13358,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
-            if (data15.clusterServices !== undefined) {
-              const data16 = data15.clusterServices;
-              if (Array.isArray(data16)) {
-                if (data16.length > 16) {
+            if (data15.platformAccess !== undefined) {
+              const data16 = data15.platformAccess;
+              if (data16 && typeof data16 == 'object' && !Array.isArray(data16)) {
+                if (data16.clients === undefined) {
                   const err43 = {
-                    instancePath: instancePath + '/spec/vpc/clusterServices',
-                    schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/maxItems',
-                    keyword: 'maxItems',
-                    params: { limit: 16 },
-                    message: 'must NOT have more than 16 items',
+                    instancePath: instancePath + '/spec/vpc/platformAccess',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/platformAccess/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'clients' },
+                    message: "must have required property '" + 'clients' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err43];
@@ -11718,32 +13376,34 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                const len2 = data16.length;
-                for (let i2 = 0; i2 < len2; i2++) {
-                  const data17 = data16[i2];
-                  if (data17 && typeof data17 == 'object' && !Array.isArray(data17)) {
-                    if (data17.namespace === undefined) {
-                      const err44 = {
-                        instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
-                        schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'namespace' },
-                        message: "must have required property '" + 'namespace' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err44];
-                      } else {
-                        vErrors.push(err44);
-                      }
-                      errors++;
+                for (const key5 in data16) {
+                  if (!(key5 === 'clients')) {
+                    const err44 = {
+                      instancePath: instancePath + '/spec/vpc/platformAccess',
+                      schemaPath: '#/properties/spec/properties/vpc/properties/platformAccess/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key5 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err44];
+                    } else {
+                      vErrors.push(err44);
                     }
-                    if (data17.name === undefined) {
+                    errors++;
+                  }
+                }
+                if (data16.clients !== undefined) {
+                  const data17 = data16.clients;
+                  if (Array.isArray(data17)) {
+                    if (data17.length > 16) {
                       const err45 = {
-                        instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
-                        schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'name' },
-                        message: "must have required property '" + 'name' + "'",
+                        instancePath: instancePath + '/spec/vpc/platformAccess/clients',
+                        schemaPath:
+                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err45];
@@ -11752,35 +13412,34 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
-                    for (const key5 in data17) {
-                      if (!(key5 === 'namespace' || key5 === 'name')) {
-                        const err46 = {
-                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
-                          schemaPath:
-                            '#/properties/spec/properties/vpc/properties/clusterServices/items/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key5 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err46];
-                        } else {
-                          vErrors.push(err46);
-                        }
-                        errors++;
+                    if (data17.length < 1) {
+                      const err46 = {
+                        instancePath: instancePath + '/spec/vpc/platformAccess/clients',
+                        schemaPath:
+                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err46];
+                      } else {
+                        vErrors.push(err46);
                       }
+                      errors++;
                     }
-                    if (data17.namespace !== undefined) {
-                      const data18 = data17.namespace;
-                      if (typeof data18 === 'string') {
-                        if (data18.length > 63) {
+                    const len2 = data17.length;
+                    for (let i2 = 0; i2 < len2; i2++) {
+                      const data18 = data17[i2];
+                      if (data18 && typeof data18 == 'object' && !Array.isArray(data18)) {
+                        if (data18.namespaceSelector === undefined) {
                           const err47 = {
-                            instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/namespace',
+                            instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2,
                             schemaPath:
-                              '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/namespace/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 63 },
-                            message: 'must NOT have more than 63 characters',
+                              '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'namespaceSelector' },
+                            message: "must have required property '" + 'namespaceSelector' + "'",
                           };
                           if (vErrors === null) {
                             vErrors = [err47];
@@ -11789,9 +13448,1413 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           }
                           errors++;
                         }
+                        for (const key6 in data18) {
+                          if (!(key6 === 'namespaceSelector' || key6 === 'podSelector' || key6 === 'ports')) {
+                            const err48 = {
+                              instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2,
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key6 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err48];
+                            } else {
+                              vErrors.push(err48);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data18.namespaceSelector !== undefined) {
+                          const data19 = data18.namespaceSelector;
+                          if (data19 && typeof data19 == 'object' && !Array.isArray(data19)) {
+                            for (const key7 in data19) {
+                              if (!(key7 === 'matchLabels' || key7 === 'matchExpressions')) {
+                                const err49 = {
+                                  instancePath:
+                                    instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/namespaceSelector',
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key7 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err49];
+                                } else {
+                                  vErrors.push(err49);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data19.matchLabels !== undefined) {
+                              const data20 = data19.matchLabels;
+                              if (data20 && typeof data20 == 'object' && !Array.isArray(data20)) {
+                                if (Object.keys(data20).length > 32) {
+                                  const err50 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/vpc/platformAccess/clients/' +
+                                      i2 +
+                                      '/namespaceSelector/matchLabels',
+                                    schemaPath:
+                                      '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                                    keyword: 'maxProperties',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 properties',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err50];
+                                  } else {
+                                    vErrors.push(err50);
+                                  }
+                                  errors++;
+                                }
+                                for (const key8 in data20) {
+                                  const data21 = data20[key8];
+                                  if (typeof data21 === 'string') {
+                                    if (data21.length > 63) {
+                                      const err51 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/namespaceSelector/matchLabels/' +
+                                          key8.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err51];
+                                      } else {
+                                        vErrors.push(err51);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err52 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/namespaceSelector/matchLabels/' +
+                                        key8.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err52];
+                                    } else {
+                                      vErrors.push(err52);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err53 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/vpc/platformAccess/clients/' +
+                                    i2 +
+                                    '/namespaceSelector/matchLabels',
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchLabels/type',
+                                  keyword: 'type',
+                                  params: { type: 'object' },
+                                  message: 'must be object',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err53];
+                                } else {
+                                  vErrors.push(err53);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data19.matchExpressions !== undefined) {
+                              const data22 = data19.matchExpressions;
+                              if (Array.isArray(data22)) {
+                                if (data22.length > 16) {
+                                  const err54 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/vpc/platformAccess/clients/' +
+                                      i2 +
+                                      '/namespaceSelector/matchExpressions',
+                                    schemaPath:
+                                      '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 16 },
+                                    message: 'must NOT have more than 16 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err54];
+                                  } else {
+                                    vErrors.push(err54);
+                                  }
+                                  errors++;
+                                }
+                                const len3 = data22.length;
+                                for (let i3 = 0; i3 < len3; i3++) {
+                                  const data23 = data22[i3];
+                                  if (data23 && typeof data23 == 'object' && !Array.isArray(data23)) {
+                                    if (data23.key === undefined) {
+                                      const err55 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i3,
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                        keyword: 'required',
+                                        params: { missingProperty: 'key' },
+                                        message: "must have required property '" + 'key' + "'",
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err55];
+                                      } else {
+                                        vErrors.push(err55);
+                                      }
+                                      errors++;
+                                    }
+                                    if (data23.operator === undefined) {
+                                      const err56 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i3,
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                        keyword: 'required',
+                                        params: { missingProperty: 'operator' },
+                                        message: "must have required property '" + 'operator' + "'",
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err56];
+                                      } else {
+                                        vErrors.push(err56);
+                                      }
+                                      errors++;
+                                    }
+                                    for (const key9 in data23) {
+                                      if (!(key9 === 'key' || key9 === 'operator' || key9 === 'values')) {
+                                        const err57 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/namespaceSelector/matchExpressions/' +
+                                            i3,
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                          keyword: 'additionalProperties',
+                                          params: { additionalProperty: key9 },
+                                          message: 'must NOT have additional properties',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err57];
+                                        } else {
+                                          vErrors.push(err57);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                    if (data23.key !== undefined) {
+                                      const data24 = data23.key;
+                                      if (typeof data24 === 'string') {
+                                        if (data24.length > 317) {
+                                          const err58 = {
+                                            instancePath:
+                                              instancePath +
+                                              '/spec/vpc/platformAccess/clients/' +
+                                              i2 +
+                                              '/namespaceSelector/matchExpressions/' +
+                                              i3 +
+                                              '/key',
+                                            schemaPath:
+                                              '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                            keyword: 'maxLength',
+                                            params: { limit: 317 },
+                                            message: 'must NOT have more than 317 characters',
+                                          };
+                                          if (vErrors === null) {
+                                            vErrors = [err58];
+                                          } else {
+                                            vErrors.push(err58);
+                                          }
+                                          errors++;
+                                        }
+                                      } else {
+                                        const err59 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/namespaceSelector/matchExpressions/' +
+                                            i3 +
+                                            '/key',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                                          keyword: 'type',
+                                          params: { type: 'string' },
+                                          message: 'must be string',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err59];
+                                        } else {
+                                          vErrors.push(err59);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                    if (data23.operator !== undefined) {
+                                      const data25 = data23.operator;
+                                      if (typeof data25 !== 'string') {
+                                        const err60 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/namespaceSelector/matchExpressions/' +
+                                            i3 +
+                                            '/operator',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                          keyword: 'type',
+                                          params: { type: 'string' },
+                                          message: 'must be string',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err60];
+                                        } else {
+                                          vErrors.push(err60);
+                                        }
+                                        errors++;
+                                      }
+                                      if (
+                                        !(
+                                          data25 === 'In' ||
+                                          data25 === 'NotIn' ||
+                                          data25 === 'Exists' ||
+                                          data25 === 'DoesNotExist'
+                                        )
+                                      ) {
+                                        const err61 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/namespaceSelector/matchExpressions/' +
+                                            i3 +
+                                            '/operator',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                          keyword: 'enum',
+                                          params: {
+                                            allowedValues:
+                                              schema15.properties.spec.properties.vpc.properties.platformAccess
+                                                .properties.clients.items.properties.namespaceSelector.properties
+                                                .matchExpressions.items.properties.operator.enum,
+                                          },
+                                          message: 'must be equal to one of the allowed values',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err61];
+                                        } else {
+                                          vErrors.push(err61);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                    if (data23.values !== undefined) {
+                                      const data26 = data23.values;
+                                      if (Array.isArray(data26)) {
+                                        if (data26.length > 32) {
+                                          const err62 = {
+                                            instancePath:
+                                              instancePath +
+                                              '/spec/vpc/platformAccess/clients/' +
+                                              i2 +
+                                              '/namespaceSelector/matchExpressions/' +
+                                              i3 +
+                                              '/values',
+                                            schemaPath:
+                                              '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                            keyword: 'maxItems',
+                                            params: { limit: 32 },
+                                            message: 'must NOT have more than 32 items',
+                                          };
+                                          if (vErrors === null) {
+                                            vErrors = [err62];
+                                          } else {
+                                            vErrors.push(err62);
+                                          }
+                                          errors++;
+                                        }
+                                        const len4 = data26.length;
+                                        for (let i4 = 0; i4 < len4; i4++) {
+                                          const data27 = data26[i4];
+                                          if (typeof data27 === 'string') {
+                                            if (data27.length > 63) {
+                                              const err63 = {
+                                                instancePath:
+                                                  instancePath +
+                                                  '/spec/vpc/platformAccess/clients/' +
+                                                  i2 +
+                                                  '/namespaceSelector/matchExpressions/' +
+                                                  i3 +
+                                                  '/values/' +
+                                                  i4,
+                                                schemaPath:
+                                                  '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                                keyword: 'maxLength',
+                                                params: { limit: 63 },
+                                                message: 'must NOT have more than 63 characters',
+                                              };
+                                              if (vErrors === null) {
+                                                vErrors = [err63];
+                                              } else {
+                                                vErrors.push(err63);
+                                              }
+                                              errors++;
+                                            }
+                                          } else {
+                                            const err64 = {
+                                              instancePath:
+                                                instancePath +
+                                                '/spec/vpc/platformAccess/clients/' +
+                                                i2 +
+                                                '/namespaceSelector/matchExpressions/' +
+                                                i3 +
+                                                '/values/' +
+                                                i4,
+                                              schemaPath:
+                                                '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                              keyword: 'type',
+                                              params: { type: 'string' },
+                                              message: 'must be string',
+                                            };
+                                            if (vErrors === null) {
+                                              vErrors = [err64];
+                                            } else {
+                                              vErrors.push(err64);
+                                            }
+                                            errors++;
+                                          }
+                                        }
+                                      } else {
+                                        const err65 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/namespaceSelector/matchExpressions/' +
+                                            i3 +
+                                            '/values',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
+                                          keyword: 'type',
+                                          params: { type: 'array' },
+                                          message: 'must be array',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err65];
+                                        } else {
+                                          vErrors.push(err65);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                  } else {
+                                    const err66 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i3,
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'object' },
+                                      message: 'must be object',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err66];
+                                    } else {
+                                      vErrors.push(err66);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err67 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/vpc/platformAccess/clients/' +
+                                    i2 +
+                                    '/namespaceSelector/matchExpressions',
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/properties/matchExpressions/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err67];
+                                } else {
+                                  vErrors.push(err67);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err68 = {
+                              instancePath:
+                                instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/namespaceSelector',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/namespaceSelector/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err68];
+                            } else {
+                              vErrors.push(err68);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data18.podSelector !== undefined) {
+                          const data28 = data18.podSelector;
+                          if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
+                            for (const key10 in data28) {
+                              if (!(key10 === 'matchLabels' || key10 === 'matchExpressions')) {
+                                const err69 = {
+                                  instancePath:
+                                    instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/podSelector',
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key10 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err69];
+                                } else {
+                                  vErrors.push(err69);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data28.matchLabels !== undefined) {
+                              const data29 = data28.matchLabels;
+                              if (data29 && typeof data29 == 'object' && !Array.isArray(data29)) {
+                                if (Object.keys(data29).length > 32) {
+                                  const err70 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/vpc/platformAccess/clients/' +
+                                      i2 +
+                                      '/podSelector/matchLabels',
+                                    schemaPath:
+                                      '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/maxProperties',
+                                    keyword: 'maxProperties',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 properties',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err70];
+                                  } else {
+                                    vErrors.push(err70);
+                                  }
+                                  errors++;
+                                }
+                                for (const key11 in data29) {
+                                  const data30 = data29[key11];
+                                  if (typeof data30 === 'string') {
+                                    if (data30.length > 63) {
+                                      const err71 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/podSelector/matchLabels/' +
+                                          key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/additionalProperties/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err71];
+                                      } else {
+                                        vErrors.push(err71);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err72 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/podSelector/matchLabels/' +
+                                        key11.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/additionalProperties/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err72];
+                                    } else {
+                                      vErrors.push(err72);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err73 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/vpc/platformAccess/clients/' +
+                                    i2 +
+                                    '/podSelector/matchLabels',
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchLabels/type',
+                                  keyword: 'type',
+                                  params: { type: 'object' },
+                                  message: 'must be object',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err73];
+                                } else {
+                                  vErrors.push(err73);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data28.matchExpressions !== undefined) {
+                              const data31 = data28.matchExpressions;
+                              if (Array.isArray(data31)) {
+                                if (data31.length > 16) {
+                                  const err74 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/vpc/platformAccess/clients/' +
+                                      i2 +
+                                      '/podSelector/matchExpressions',
+                                    schemaPath:
+                                      '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 16 },
+                                    message: 'must NOT have more than 16 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err74];
+                                  } else {
+                                    vErrors.push(err74);
+                                  }
+                                  errors++;
+                                }
+                                const len5 = data31.length;
+                                for (let i5 = 0; i5 < len5; i5++) {
+                                  const data32 = data31[i5];
+                                  if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
+                                    if (data32.key === undefined) {
+                                      const err75 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/podSelector/matchExpressions/' +
+                                          i5,
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/required',
+                                        keyword: 'required',
+                                        params: { missingProperty: 'key' },
+                                        message: "must have required property '" + 'key' + "'",
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err75];
+                                      } else {
+                                        vErrors.push(err75);
+                                      }
+                                      errors++;
+                                    }
+                                    if (data32.operator === undefined) {
+                                      const err76 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/podSelector/matchExpressions/' +
+                                          i5,
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/required',
+                                        keyword: 'required',
+                                        params: { missingProperty: 'operator' },
+                                        message: "must have required property '" + 'operator' + "'",
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err76];
+                                      } else {
+                                        vErrors.push(err76);
+                                      }
+                                      errors++;
+                                    }
+                                    for (const key12 in data32) {
+                                      if (!(key12 === 'key' || key12 === 'operator' || key12 === 'values')) {
+                                        const err77 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/podSelector/matchExpressions/' +
+                                            i5,
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/additionalProperties',
+                                          keyword: 'additionalProperties',
+                                          params: { additionalProperty: key12 },
+                                          message: 'must NOT have additional properties',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err77];
+                                        } else {
+                                          vErrors.push(err77);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                    if (data32.key !== undefined) {
+                                      const data33 = data32.key;
+                                      if (typeof data33 === 'string') {
+                                        if (data33.length > 317) {
+                                          const err78 = {
+                                            instancePath:
+                                              instancePath +
+                                              '/spec/vpc/platformAccess/clients/' +
+                                              i2 +
+                                              '/podSelector/matchExpressions/' +
+                                              i5 +
+                                              '/key',
+                                            schemaPath:
+                                              '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                            keyword: 'maxLength',
+                                            params: { limit: 317 },
+                                            message: 'must NOT have more than 317 characters',
+                                          };
+                                          if (vErrors === null) {
+                                            vErrors = [err78];
+                                          } else {
+                                            vErrors.push(err78);
+                                          }
+                                          errors++;
+                                        }
+                                      } else {
+                                        const err79 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/podSelector/matchExpressions/' +
+                                            i5 +
+                                            '/key',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/key/type',
+                                          keyword: 'type',
+                                          params: { type: 'string' },
+                                          message: 'must be string',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err79];
+                                        } else {
+                                          vErrors.push(err79);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                    if (data32.operator !== undefined) {
+                                      const data34 = data32.operator;
+                                      if (typeof data34 !== 'string') {
+                                        const err80 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/podSelector/matchExpressions/' +
+                                            i5 +
+                                            '/operator',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/operator/type',
+                                          keyword: 'type',
+                                          params: { type: 'string' },
+                                          message: 'must be string',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err80];
+                                        } else {
+                                          vErrors.push(err80);
+                                        }
+                                        errors++;
+                                      }
+                                      if (
+                                        !(
+                                          data34 === 'In' ||
+                                          data34 === 'NotIn' ||
+                                          data34 === 'Exists' ||
+                                          data34 === 'DoesNotExist'
+                                        )
+                                      ) {
+                                        const err81 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/podSelector/matchExpressions/' +
+                                            i5 +
+                                            '/operator',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/operator/enum',
+                                          keyword: 'enum',
+                                          params: {
+                                            allowedValues:
+                                              schema15.properties.spec.properties.vpc.properties.platformAccess
+                                                .properties.clients.items.properties.podSelector.properties
+                                                .matchExpressions.items.properties.operator.enum,
+                                          },
+                                          message: 'must be equal to one of the allowed values',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err81];
+                                        } else {
+                                          vErrors.push(err81);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                    if (data32.values !== undefined) {
+                                      const data35 = data32.values;
+                                      if (Array.isArray(data35)) {
+                                        if (data35.length > 32) {
+                                          const err82 = {
+                                            instancePath:
+                                              instancePath +
+                                              '/spec/vpc/platformAccess/clients/' +
+                                              i2 +
+                                              '/podSelector/matchExpressions/' +
+                                              i5 +
+                                              '/values',
+                                            schemaPath:
+                                              '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                            keyword: 'maxItems',
+                                            params: { limit: 32 },
+                                            message: 'must NOT have more than 32 items',
+                                          };
+                                          if (vErrors === null) {
+                                            vErrors = [err82];
+                                          } else {
+                                            vErrors.push(err82);
+                                          }
+                                          errors++;
+                                        }
+                                        const len6 = data35.length;
+                                        for (let i6 = 0; i6 < len6; i6++) {
+                                          const data36 = data35[i6];
+                                          if (typeof data36 === 'string') {
+                                            if (data36.length > 63) {
+                                              const err83 = {
+                                                instancePath:
+                                                  instancePath +
+                                                  '/spec/vpc/platformAccess/clients/' +
+                                                  i2 +
+                                                  '/podSelector/matchExpressions/' +
+                                                  i5 +
+                                                  '/values/' +
+                                                  i6,
+                                                schemaPath:
+                                                  '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                                keyword: 'maxLength',
+                                                params: { limit: 63 },
+                                                message: 'must NOT have more than 63 characters',
+                                              };
+                                              if (vErrors === null) {
+                                                vErrors = [err83];
+                                              } else {
+                                                vErrors.push(err83);
+                                              }
+                                              errors++;
+                                            }
+                                          } else {
+                                            const err84 = {
+                                              instancePath:
+                                                instancePath +
+                                                '/spec/vpc/platformAccess/clients/' +
+                                                i2 +
+                                                '/podSelector/matchExpressions/' +
+                                                i5 +
+                                                '/values/' +
+                                                i6,
+                                              schemaPath:
+                                                '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/items/type',
+                                              keyword: 'type',
+                                              params: { type: 'string' },
+                                              message: 'must be string',
+                                            };
+                                            if (vErrors === null) {
+                                              vErrors = [err84];
+                                            } else {
+                                              vErrors.push(err84);
+                                            }
+                                            errors++;
+                                          }
+                                        }
+                                      } else {
+                                        const err85 = {
+                                          instancePath:
+                                            instancePath +
+                                            '/spec/vpc/platformAccess/clients/' +
+                                            i2 +
+                                            '/podSelector/matchExpressions/' +
+                                            i5 +
+                                            '/values',
+                                          schemaPath:
+                                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/properties/values/type',
+                                          keyword: 'type',
+                                          params: { type: 'array' },
+                                          message: 'must be array',
+                                        };
+                                        if (vErrors === null) {
+                                          vErrors = [err85];
+                                        } else {
+                                          vErrors.push(err85);
+                                        }
+                                        errors++;
+                                      }
+                                    }
+                                  } else {
+                                    const err86 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/podSelector/matchExpressions/' +
+                                        i5,
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'object' },
+                                      message: 'must be object',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err86];
+                                    } else {
+                                      vErrors.push(err86);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err87 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/vpc/platformAccess/clients/' +
+                                    i2 +
+                                    '/podSelector/matchExpressions',
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/properties/matchExpressions/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err87];
+                                } else {
+                                  vErrors.push(err87);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err88 = {
+                              instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/podSelector',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/podSelector/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err88];
+                            } else {
+                              vErrors.push(err88);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data18.ports !== undefined) {
+                          const data37 = data18.ports;
+                          if (Array.isArray(data37)) {
+                            if (data37.length > 16) {
+                              const err89 = {
+                                instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/ports',
+                                schemaPath:
+                                  '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 16 },
+                                message: 'must NOT have more than 16 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err89];
+                              } else {
+                                vErrors.push(err89);
+                              }
+                              errors++;
+                            }
+                            if (data37.length < 1) {
+                              const err90 = {
+                                instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/ports',
+                                schemaPath:
+                                  '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/minItems',
+                                keyword: 'minItems',
+                                params: { limit: 1 },
+                                message: 'must NOT have fewer than 1 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err90];
+                              } else {
+                                vErrors.push(err90);
+                              }
+                              errors++;
+                            }
+                            const len7 = data37.length;
+                            for (let i7 = 0; i7 < len7; i7++) {
+                              const data38 = data37[i7];
+                              if (data38 && typeof data38 == 'object' && !Array.isArray(data38)) {
+                                if (data38.protocol === undefined) {
+                                  const err91 = {
+                                    instancePath:
+                                      instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/ports/' + i7,
+                                    schemaPath:
+                                      '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/required',
+                                    keyword: 'required',
+                                    params: { missingProperty: 'protocol' },
+                                    message: "must have required property '" + 'protocol' + "'",
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err91];
+                                  } else {
+                                    vErrors.push(err91);
+                                  }
+                                  errors++;
+                                }
+                                for (const key13 in data38) {
+                                  if (!(key13 === 'protocol' || key13 === 'port' || key13 === 'endPort')) {
+                                    const err92 = {
+                                      instancePath:
+                                        instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/ports/' + i7,
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/additionalProperties',
+                                      keyword: 'additionalProperties',
+                                      params: { additionalProperty: key13 },
+                                      message: 'must NOT have additional properties',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err92];
+                                    } else {
+                                      vErrors.push(err92);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data38.protocol !== undefined) {
+                                  const data39 = data38.protocol;
+                                  if (typeof data39 !== 'string') {
+                                    const err93 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/ports/' +
+                                        i7 +
+                                        '/protocol',
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/protocol/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err93];
+                                    } else {
+                                      vErrors.push(err93);
+                                    }
+                                    errors++;
+                                  }
+                                  if (!(data39 === 'TCP' || data39 === 'UDP' || data39 === 'SCTP')) {
+                                    const err94 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/ports/' +
+                                        i7 +
+                                        '/protocol',
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/protocol/enum',
+                                      keyword: 'enum',
+                                      params: {
+                                        allowedValues:
+                                          schema15.properties.spec.properties.vpc.properties.platformAccess.properties
+                                            .clients.items.properties.ports.items.properties.protocol.enum,
+                                      },
+                                      message: 'must be equal to one of the allowed values',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err94];
+                                    } else {
+                                      vErrors.push(err94);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                                if (data38.port !== undefined) {
+                                  const data40 = data38.port;
+                                  if (
+                                    !(typeof data40 == 'number' && !(data40 % 1) && !isNaN(data40) && isFinite(data40))
+                                  ) {
+                                    const err95 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/ports/' +
+                                        i7 +
+                                        '/port',
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/port/type',
+                                      keyword: 'type',
+                                      params: { type: 'integer' },
+                                      message: 'must be integer',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err95];
+                                    } else {
+                                      vErrors.push(err95);
+                                    }
+                                    errors++;
+                                  }
+                                  if (typeof data40 == 'number' && isFinite(data40)) {
+                                    if (data40 > 65535 || isNaN(data40)) {
+                                      const err96 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/ports/' +
+                                          i7 +
+                                          '/port',
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/port/maximum',
+                                        keyword: 'maximum',
+                                        params: { comparison: '<=', limit: 65535 },
+                                        message: 'must be <= 65535',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err96];
+                                      } else {
+                                        vErrors.push(err96);
+                                      }
+                                      errors++;
+                                    }
+                                    if (data40 < 1 || isNaN(data40)) {
+                                      const err97 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/ports/' +
+                                          i7 +
+                                          '/port',
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/port/minimum',
+                                        keyword: 'minimum',
+                                        params: { comparison: '>=', limit: 1 },
+                                        message: 'must be >= 1',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err97];
+                                      } else {
+                                        vErrors.push(err97);
+                                      }
+                                      errors++;
+                                    }
+                                  }
+                                }
+                                if (data38.endPort !== undefined) {
+                                  const data41 = data38.endPort;
+                                  if (
+                                    !(typeof data41 == 'number' && !(data41 % 1) && !isNaN(data41) && isFinite(data41))
+                                  ) {
+                                    const err98 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/vpc/platformAccess/clients/' +
+                                        i2 +
+                                        '/ports/' +
+                                        i7 +
+                                        '/endPort',
+                                      schemaPath:
+                                        '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/endPort/type',
+                                      keyword: 'type',
+                                      params: { type: 'integer' },
+                                      message: 'must be integer',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err98];
+                                    } else {
+                                      vErrors.push(err98);
+                                    }
+                                    errors++;
+                                  }
+                                  if (typeof data41 == 'number' && isFinite(data41)) {
+                                    if (data41 > 65535 || isNaN(data41)) {
+                                      const err99 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/ports/' +
+                                          i7 +
+                                          '/endPort',
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/endPort/maximum',
+                                        keyword: 'maximum',
+                                        params: { comparison: '<=', limit: 65535 },
+                                        message: 'must be <= 65535',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err99];
+                                      } else {
+                                        vErrors.push(err99);
+                                      }
+                                      errors++;
+                                    }
+                                    if (data41 < 1 || isNaN(data41)) {
+                                      const err100 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/vpc/platformAccess/clients/' +
+                                          i2 +
+                                          '/ports/' +
+                                          i7 +
+                                          '/endPort',
+                                        schemaPath:
+                                          '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/properties/endPort/minimum',
+                                        keyword: 'minimum',
+                                        params: { comparison: '>=', limit: 1 },
+                                        message: 'must be >= 1',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err100];
+                                      } else {
+                                        vErrors.push(err100);
+                                      }
+                                      errors++;
+                                    }
+                                  }
+                                }
+                              } else {
+                                const err101 = {
+                                  instancePath:
+                                    instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/ports/' + i7,
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'object' },
+                                  message: 'must be object',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err101];
+                                } else {
+                                  vErrors.push(err101);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err102 = {
+                              instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2 + '/ports',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/properties/ports/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err102];
+                            } else {
+                              vErrors.push(err102);
+                            }
+                            errors++;
+                          }
+                        }
                       } else {
-                        const err48 = {
-                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/namespace',
+                        const err103 = {
+                          instancePath: instancePath + '/spec/vpc/platformAccess/clients/' + i2,
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err103];
+                        } else {
+                          vErrors.push(err103);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err104 = {
+                      instancePath: instancePath + '/spec/vpc/platformAccess/clients',
+                      schemaPath: '#/properties/spec/properties/vpc/properties/platformAccess/properties/clients/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err104];
+                    } else {
+                      vErrors.push(err104);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err105 = {
+                  instancePath: instancePath + '/spec/vpc/platformAccess',
+                  schemaPath: '#/properties/spec/properties/vpc/properties/platformAccess/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err105];
+                } else {
+                  vErrors.push(err105);
+                }
+                errors++;
+              }
+            }
+            if (data15.clusterServices !== undefined) {
+              const data42 = data15.clusterServices;
+              if (Array.isArray(data42)) {
+                if (data42.length > 16) {
+                  const err106 = {
+                    instancePath: instancePath + '/spec/vpc/clusterServices',
+                    schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err106];
+                  } else {
+                    vErrors.push(err106);
+                  }
+                  errors++;
+                }
+                const len8 = data42.length;
+                for (let i8 = 0; i8 < len8; i8++) {
+                  const data43 = data42[i8];
+                  if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
+                    if (data43.namespace === undefined) {
+                      const err107 = {
+                        instancePath: instancePath + '/spec/vpc/clusterServices/' + i8,
+                        schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'namespace' },
+                        message: "must have required property '" + 'namespace' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err107];
+                      } else {
+                        vErrors.push(err107);
+                      }
+                      errors++;
+                    }
+                    if (data43.name === undefined) {
+                      const err108 = {
+                        instancePath: instancePath + '/spec/vpc/clusterServices/' + i8,
+                        schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'name' },
+                        message: "must have required property '" + 'name' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err108];
+                      } else {
+                        vErrors.push(err108);
+                      }
+                      errors++;
+                    }
+                    for (const key14 in data43) {
+                      if (!(key14 === 'namespace' || key14 === 'name')) {
+                        const err109 = {
+                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i8,
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/clusterServices/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key14 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err109];
+                        } else {
+                          vErrors.push(err109);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data43.namespace !== undefined) {
+                      const data44 = data43.namespace;
+                      if (typeof data44 === 'string') {
+                        if (data44.length > 63) {
+                          const err110 = {
+                            instancePath: instancePath + '/spec/vpc/clusterServices/' + i8 + '/namespace',
+                            schemaPath:
+                              '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/namespace/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err110];
+                          } else {
+                            vErrors.push(err110);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err111 = {
+                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i8 + '/namespace',
                           schemaPath:
                             '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/namespace/type',
                           keyword: 'type',
@@ -11799,19 +14862,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err48];
+                          vErrors = [err111];
                         } else {
-                          vErrors.push(err48);
+                          vErrors.push(err111);
                         }
                         errors++;
                       }
                     }
-                    if (data17.name !== undefined) {
-                      const data19 = data17.name;
-                      if (typeof data19 === 'string') {
-                        if (data19.length > 63) {
-                          const err49 = {
-                            instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/name',
+                    if (data43.name !== undefined) {
+                      const data45 = data43.name;
+                      if (typeof data45 === 'string') {
+                        if (data45.length > 63) {
+                          const err112 = {
+                            instancePath: instancePath + '/spec/vpc/clusterServices/' + i8 + '/name',
                             schemaPath:
                               '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/name/maxLength',
                             keyword: 'maxLength',
@@ -11819,15 +14882,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 63 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err49];
+                            vErrors = [err112];
                           } else {
-                            vErrors.push(err49);
+                            vErrors.push(err112);
                           }
                           errors++;
                         }
                       } else {
-                        const err50 = {
-                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i2 + '/name',
+                        const err113 = {
+                          instancePath: instancePath + '/spec/vpc/clusterServices/' + i8 + '/name',
                           schemaPath:
                             '#/properties/spec/properties/vpc/properties/clusterServices/items/properties/name/type',
                           keyword: 'type',
@@ -11835,31 +14898,31 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err50];
+                          vErrors = [err113];
                         } else {
-                          vErrors.push(err50);
+                          vErrors.push(err113);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err51 = {
-                      instancePath: instancePath + '/spec/vpc/clusterServices/' + i2,
+                    const err114 = {
+                      instancePath: instancePath + '/spec/vpc/clusterServices/' + i8,
                       schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/items/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err51];
+                      vErrors = [err114];
                     } else {
-                      vErrors.push(err51);
+                      vErrors.push(err114);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err52 = {
+                const err115 = {
                   instancePath: instancePath + '/spec/vpc/clusterServices',
                   schemaPath: '#/properties/spec/properties/vpc/properties/clusterServices/type',
                   keyword: 'type',
@@ -11867,18 +14930,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err52];
+                  vErrors = [err115];
                 } else {
-                  vErrors.push(err52);
+                  vErrors.push(err115);
                 }
                 errors++;
               }
             }
             if (data15.allowedPrivateCidrs !== undefined) {
-              const data20 = data15.allowedPrivateCidrs;
-              if (Array.isArray(data20)) {
-                if (data20.length > 64) {
-                  const err53 = {
+              const data46 = data15.allowedPrivateCidrs;
+              if (Array.isArray(data46)) {
+                if (data46.length > 64) {
+                  const err116 = {
                     instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
                     schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/maxItems',
                     keyword: 'maxItems',
@@ -11886,14 +14949,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have more than 64 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err53];
+                    vErrors = [err116];
                   } else {
-                    vErrors.push(err53);
+                    vErrors.push(err116);
                   }
                   errors++;
                 }
-                if (data20.length < 1) {
-                  const err54 = {
+                if (data46.length < 1) {
+                  const err117 = {
                     instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
                     schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/minItems',
                     keyword: 'minItems',
@@ -11901,78 +14964,78 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must NOT have fewer than 1 items',
                   };
                   if (vErrors === null) {
-                    vErrors = [err54];
+                    vErrors = [err117];
                   } else {
-                    vErrors.push(err54);
+                    vErrors.push(err117);
                   }
                   errors++;
                 }
-                const len3 = data20.length;
-                for (let i3 = 0; i3 < len3; i3++) {
-                  const data21 = data20[i3];
-                  if (typeof data21 === 'string') {
-                    if (data21.length > 64) {
-                      const err55 = {
-                        instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs/' + i3,
+                const len9 = data46.length;
+                for (let i9 = 0; i9 < len9; i9++) {
+                  const data47 = data46[i9];
+                  if (typeof data47 === 'string') {
+                    if (data47.length > 64) {
+                      const err118 = {
+                        instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs/' + i9,
                         schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/items/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 64 },
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err55];
+                        vErrors = [err118];
                       } else {
-                        vErrors.push(err55);
+                        vErrors.push(err118);
                       }
                       errors++;
                     }
                   } else {
-                    const err56 = {
-                      instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs/' + i3,
+                    const err119 = {
+                      instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs/' + i9,
                       schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/items/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err56];
+                      vErrors = [err119];
                     } else {
-                      vErrors.push(err56);
+                      vErrors.push(err119);
                     }
                     errors++;
                   }
                 }
-                let i4 = data20.length;
+                let i10 = data46.length;
                 let j0;
-                if (i4 > 1) {
+                if (i10 > 1) {
                   const indices0 = {};
-                  for (; i4--; ) {
-                    const item0 = data20[i4];
+                  for (; i10--; ) {
+                    const item0 = data46[i10];
                     if (typeof item0 !== 'string') {
                       continue;
                     }
                     if (typeof indices0[item0] == 'number') {
                       j0 = indices0[item0];
-                      const err57 = {
+                      const err120 = {
                         instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
                         schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/uniqueItems',
                         keyword: 'uniqueItems',
-                        params: { i: i4, j: j0 },
-                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i4 + ' are identical)',
+                        params: { i: i10, j: j0 },
+                        message: 'must NOT have duplicate items (items ## ' + j0 + ' and ' + i10 + ' are identical)',
                       };
                       if (vErrors === null) {
-                        vErrors = [err57];
+                        vErrors = [err120];
                       } else {
-                        vErrors.push(err57);
+                        vErrors.push(err120);
                       }
                       errors++;
                       break;
                     }
-                    indices0[item0] = i4;
+                    indices0[item0] = i10;
                   }
                 }
               } else {
-                const err58 = {
+                const err121 = {
                   instancePath: instancePath + '/spec/vpc/allowedPrivateCidrs',
                   schemaPath: '#/properties/spec/properties/vpc/properties/allowedPrivateCidrs/type',
                   keyword: 'type',
@@ -11980,17 +15043,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be array',
                 };
                 if (vErrors === null) {
-                  vErrors = [err58];
+                  vErrors = [err121];
                 } else {
-                  vErrors.push(err58);
+                  vErrors.push(err121);
                 }
                 errors++;
               }
             }
             if (data15.connectionsPerNode !== undefined) {
-              const data22 = data15.connectionsPerNode;
-              if (!(typeof data22 == 'number' && !(data22 % 1) && !isNaN(data22) && isFinite(data22))) {
-                const err59 = {
+              const data48 = data15.connectionsPerNode;
+              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
+                const err122 = {
                   instancePath: instancePath + '/spec/vpc/connectionsPerNode',
                   schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/type',
                   keyword: 'type',
@@ -11998,15 +15061,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err59];
+                  vErrors = [err122];
                 } else {
-                  vErrors.push(err59);
+                  vErrors.push(err122);
                 }
                 errors++;
               }
-              if (typeof data22 == 'number' && isFinite(data22)) {
-                if (data22 > 1048576 || isNaN(data22)) {
-                  const err60 = {
+              if (typeof data48 == 'number' && isFinite(data48)) {
+                if (data48 > 1048576 || isNaN(data48)) {
+                  const err123 = {
                     instancePath: instancePath + '/spec/vpc/connectionsPerNode',
                     schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/maximum',
                     keyword: 'maximum',
@@ -12014,14 +15077,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1048576',
                   };
                   if (vErrors === null) {
-                    vErrors = [err60];
+                    vErrors = [err123];
                   } else {
-                    vErrors.push(err60);
+                    vErrors.push(err123);
                   }
                   errors++;
                 }
-                if (data22 < 1 || isNaN(data22)) {
-                  const err61 = {
+                if (data48 < 1 || isNaN(data48)) {
+                  const err124 = {
                     instancePath: instancePath + '/spec/vpc/connectionsPerNode',
                     schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/minimum',
                     keyword: 'minimum',
@@ -12029,16 +15092,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 1',
                   };
                   if (vErrors === null) {
-                    vErrors = [err61];
+                    vErrors = [err124];
                   } else {
-                    vErrors.push(err61);
+                    vErrors.push(err124);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err62 = {
+            const err125 = {
               instancePath: instancePath + '/spec/vpc',
               schemaPath: '#/properties/spec/properties/vpc/type',
               keyword: 'type',
@@ -12046,18 +15109,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err62];
+              vErrors = [err125];
             } else {
-              vErrors.push(err62);
+              vErrors.push(err125);
             }
             errors++;
           }
         }
         if (data3.subnet !== undefined) {
-          const data23 = data3.subnet;
-          if (data23 && typeof data23 == 'object' && !Array.isArray(data23)) {
-            if (data23.qos === undefined) {
-              const err63 = {
+          const data49 = data3.subnet;
+          if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
+            if (data49.qos === undefined) {
+              const err126 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -12065,14 +15128,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'qos' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err63];
+                vErrors = [err126];
               } else {
-                vErrors.push(err63);
+                vErrors.push(err126);
               }
               errors++;
             }
-            if (data23.dhcp === undefined) {
-              const err64 = {
+            if (data49.dhcp === undefined) {
+              const err127 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -12080,14 +15143,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'dhcp' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err64];
+                vErrors = [err127];
               } else {
-                vErrors.push(err64);
+                vErrors.push(err127);
               }
               errors++;
             }
-            if (data23.retain === undefined) {
-              const err65 = {
+            if (data49.retain === undefined) {
+              const err128 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -12095,34 +15158,36 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retain' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err65];
+                vErrors = [err128];
               } else {
-                vErrors.push(err65);
+                vErrors.push(err128);
               }
               errors++;
             }
-            for (const key6 in data23) {
-              if (!(key6 === 'qos' || key6 === 'dhcp' || key6 === 'retain' || key6 === 'mtu' || key6 === 'limits')) {
-                const err66 = {
+            for (const key15 in data49) {
+              if (
+                !(key15 === 'qos' || key15 === 'dhcp' || key15 === 'retain' || key15 === 'mtu' || key15 === 'limits')
+              ) {
+                const err129 = {
                   instancePath: instancePath + '/spec/subnet',
                   schemaPath: '#/properties/spec/properties/subnet/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key6 },
+                  params: { additionalProperty: key15 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err66];
+                  vErrors = [err129];
                 } else {
-                  vErrors.push(err66);
+                  vErrors.push(err129);
                 }
                 errors++;
               }
             }
-            if (data23.qos !== undefined) {
-              const data24 = data23.qos;
-              if (data24 && typeof data24 == 'object' && !Array.isArray(data24)) {
-                if (data24.marking === undefined) {
-                  const err67 = {
+            if (data49.qos !== undefined) {
+              const data50 = data49.qos;
+              if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
+                if (data50.marking === undefined) {
+                  const err130 = {
                     instancePath: instancePath + '/spec/subnet/qos',
                     schemaPath: '#/properties/spec/properties/subnet/properties/qos/required',
                     keyword: 'required',
@@ -12130,34 +15195,34 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'marking' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err67];
+                    vErrors = [err130];
                   } else {
-                    vErrors.push(err67);
+                    vErrors.push(err130);
                   }
                   errors++;
                 }
-                for (const key7 in data24) {
-                  if (!(key7 === 'ingress' || key7 === 'egress' || key7 === 'marking')) {
-                    const err68 = {
+                for (const key16 in data50) {
+                  if (!(key16 === 'ingress' || key16 === 'egress' || key16 === 'marking')) {
+                    const err131 = {
                       instancePath: instancePath + '/spec/subnet/qos',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key7 },
+                      params: { additionalProperty: key16 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err68];
+                      vErrors = [err131];
                     } else {
-                      vErrors.push(err68);
+                      vErrors.push(err131);
                     }
                     errors++;
                   }
                 }
-                if (data24.ingress !== undefined) {
-                  const data25 = data24.ingress;
-                  if (data25 && typeof data25 == 'object' && !Array.isArray(data25)) {
-                    if (data25.rate === undefined) {
-                      const err69 = {
+                if (data50.ingress !== undefined) {
+                  const data51 = data50.ingress;
+                  if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
+                    if (data51.rate === undefined) {
+                      const err132 = {
                         instancePath: instancePath + '/spec/subnet/qos/ingress',
                         schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/required',
                         keyword: 'required',
@@ -12165,35 +15230,35 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'rate' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err69];
+                        vErrors = [err132];
                       } else {
-                        vErrors.push(err69);
+                        vErrors.push(err132);
                       }
                       errors++;
                     }
-                    for (const key8 in data25) {
-                      if (!(key8 === 'rate' || key8 === 'burst')) {
-                        const err70 = {
+                    for (const key17 in data51) {
+                      if (!(key17 === 'rate' || key17 === 'burst')) {
+                        const err133 = {
                           instancePath: instancePath + '/spec/subnet/qos/ingress',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/ingress/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key8 },
+                          params: { additionalProperty: key17 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err70];
+                          vErrors = [err133];
                         } else {
-                          vErrors.push(err70);
+                          vErrors.push(err133);
                         }
                         errors++;
                       }
                     }
-                    if (data25.rate !== undefined) {
-                      const data26 = data25.rate;
-                      if (typeof data26 === 'string') {
-                        if (data26.length > 32) {
-                          const err71 = {
+                    if (data51.rate !== undefined) {
+                      const data52 = data51.rate;
+                      if (typeof data52 === 'string') {
+                        if (data52.length > 32) {
+                          const err134 = {
                             instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/maxLength',
@@ -12202,14 +15267,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err71];
+                            vErrors = [err134];
                           } else {
-                            vErrors.push(err71);
+                            vErrors.push(err134);
                           }
                           errors++;
                         }
                       } else {
-                        const err72 = {
+                        const err135 = {
                           instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/type',
@@ -12218,18 +15283,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err72];
+                          vErrors = [err135];
                         } else {
-                          vErrors.push(err72);
+                          vErrors.push(err135);
                         }
                         errors++;
                       }
                     }
-                    if (data25.burst !== undefined) {
-                      const data27 = data25.burst;
-                      if (typeof data27 === 'string') {
-                        if (data27.length > 32) {
-                          const err73 = {
+                    if (data51.burst !== undefined) {
+                      const data53 = data51.burst;
+                      if (typeof data53 === 'string') {
+                        if (data53.length > 32) {
+                          const err136 = {
                             instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/maxLength',
@@ -12238,14 +15303,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err73];
+                            vErrors = [err136];
                           } else {
-                            vErrors.push(err73);
+                            vErrors.push(err136);
                           }
                           errors++;
                         }
                       } else {
-                        const err74 = {
+                        const err137 = {
                           instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/type',
@@ -12254,15 +15319,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err74];
+                          vErrors = [err137];
                         } else {
-                          vErrors.push(err74);
+                          vErrors.push(err137);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err75 = {
+                    const err138 = {
                       instancePath: instancePath + '/spec/subnet/qos/ingress',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/type',
                       keyword: 'type',
@@ -12270,18 +15335,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err75];
+                      vErrors = [err138];
                     } else {
-                      vErrors.push(err75);
+                      vErrors.push(err138);
                     }
                     errors++;
                   }
                 }
-                if (data24.egress !== undefined) {
-                  const data28 = data24.egress;
-                  if (data28 && typeof data28 == 'object' && !Array.isArray(data28)) {
-                    if (data28.rate === undefined) {
-                      const err76 = {
+                if (data50.egress !== undefined) {
+                  const data54 = data50.egress;
+                  if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                    if (data54.rate === undefined) {
+                      const err139 = {
                         instancePath: instancePath + '/spec/subnet/qos/egress',
                         schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/required',
                         keyword: 'required',
@@ -12289,35 +15354,35 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: "must have required property '" + 'rate' + "'",
                       };
                       if (vErrors === null) {
-                        vErrors = [err76];
+                        vErrors = [err139];
                       } else {
-                        vErrors.push(err76);
+                        vErrors.push(err139);
                       }
                       errors++;
                     }
-                    for (const key9 in data28) {
-                      if (!(key9 === 'rate' || key9 === 'burst')) {
-                        const err77 = {
+                    for (const key18 in data54) {
+                      if (!(key18 === 'rate' || key18 === 'burst')) {
+                        const err140 = {
                           instancePath: instancePath + '/spec/subnet/qos/egress',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/egress/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key9 },
+                          params: { additionalProperty: key18 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err77];
+                          vErrors = [err140];
                         } else {
-                          vErrors.push(err77);
+                          vErrors.push(err140);
                         }
                         errors++;
                       }
                     }
-                    if (data28.rate !== undefined) {
-                      const data29 = data28.rate;
-                      if (typeof data29 === 'string') {
-                        if (data29.length > 32) {
-                          const err78 = {
+                    if (data54.rate !== undefined) {
+                      const data55 = data54.rate;
+                      if (typeof data55 === 'string') {
+                        if (data55.length > 32) {
+                          const err141 = {
                             instancePath: instancePath + '/spec/subnet/qos/egress/rate',
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/maxLength',
@@ -12326,14 +15391,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err78];
+                            vErrors = [err141];
                           } else {
-                            vErrors.push(err78);
+                            vErrors.push(err141);
                           }
                           errors++;
                         }
                       } else {
-                        const err79 = {
+                        const err142 = {
                           instancePath: instancePath + '/spec/subnet/qos/egress/rate',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/type',
@@ -12342,18 +15407,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err79];
+                          vErrors = [err142];
                         } else {
-                          vErrors.push(err79);
+                          vErrors.push(err142);
                         }
                         errors++;
                       }
                     }
-                    if (data28.burst !== undefined) {
-                      const data30 = data28.burst;
-                      if (typeof data30 === 'string') {
-                        if (data30.length > 32) {
-                          const err80 = {
+                    if (data54.burst !== undefined) {
+                      const data56 = data54.burst;
+                      if (typeof data56 === 'string') {
+                        if (data56.length > 32) {
+                          const err143 = {
                             instancePath: instancePath + '/spec/subnet/qos/egress/burst',
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/maxLength',
@@ -12362,14 +15427,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err80];
+                            vErrors = [err143];
                           } else {
-                            vErrors.push(err80);
+                            vErrors.push(err143);
                           }
                           errors++;
                         }
                       } else {
-                        const err81 = {
+                        const err144 = {
                           instancePath: instancePath + '/spec/subnet/qos/egress/burst',
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/type',
@@ -12378,15 +15443,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err81];
+                          vErrors = [err144];
                         } else {
-                          vErrors.push(err81);
+                          vErrors.push(err144);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err82 = {
+                    const err145 = {
                       instancePath: instancePath + '/spec/subnet/qos/egress',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/type',
                       keyword: 'type',
@@ -12394,17 +15459,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err82];
+                      vErrors = [err145];
                     } else {
-                      vErrors.push(err82);
+                      vErrors.push(err145);
                     }
                     errors++;
                   }
                 }
-                if (data24.marking !== undefined) {
-                  const data31 = data24.marking;
-                  if (typeof data31 !== 'string') {
-                    const err83 = {
+                if (data50.marking !== undefined) {
+                  const data57 = data50.marking;
+                  if (typeof data57 !== 'string') {
+                    const err146 = {
                       instancePath: instancePath + '/spec/subnet/qos/marking',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/type',
                       keyword: 'type',
@@ -12412,14 +15477,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err83];
+                      vErrors = [err146];
                     } else {
-                      vErrors.push(err83);
+                      vErrors.push(err146);
                     }
                     errors++;
                   }
-                  if (!(data31 === 'Allowed' || data31 === 'Denied')) {
-                    const err84 = {
+                  if (!(data57 === 'Allowed' || data57 === 'Denied')) {
+                    const err147 = {
                       instancePath: instancePath + '/spec/subnet/qos/marking',
                       schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/enum',
                       keyword: 'enum',
@@ -12430,15 +15495,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err84];
+                      vErrors = [err147];
                     } else {
-                      vErrors.push(err84);
+                      vErrors.push(err147);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err85 = {
+                const err148 = {
                   instancePath: instancePath + '/spec/subnet/qos',
                   schemaPath: '#/properties/spec/properties/subnet/properties/qos/type',
                   keyword: 'type',
@@ -12446,18 +15511,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err85];
+                  vErrors = [err148];
                 } else {
-                  vErrors.push(err85);
+                  vErrors.push(err148);
                 }
                 errors++;
               }
             }
-            if (data23.dhcp !== undefined) {
-              const data32 = data23.dhcp;
-              if (data32 && typeof data32 == 'object' && !Array.isArray(data32)) {
-                if (data32.mode === undefined) {
-                  const err86 = {
+            if (data49.dhcp !== undefined) {
+              const data58 = data49.dhcp;
+              if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
+                if (data58.mode === undefined) {
+                  const err149 = {
                     instancePath: instancePath + '/spec/subnet/dhcp',
                     schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
                     keyword: 'required',
@@ -12465,14 +15530,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'mode' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err86];
+                    vErrors = [err149];
                   } else {
-                    vErrors.push(err86);
+                    vErrors.push(err149);
                   }
                   errors++;
                 }
-                if (data32.leaseSeconds === undefined) {
-                  const err87 = {
+                if (data58.leaseSeconds === undefined) {
+                  const err150 = {
                     instancePath: instancePath + '/spec/subnet/dhcp',
                     schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
                     keyword: 'required',
@@ -12480,41 +15545,41 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'leaseSeconds' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err87];
+                    vErrors = [err150];
                   } else {
-                    vErrors.push(err87);
+                    vErrors.push(err150);
                   }
                   errors++;
                 }
-                for (const key10 in data32) {
+                for (const key19 in data58) {
                   if (
                     !(
-                      key10 === 'mode' ||
-                      key10 === 'leaseSeconds' ||
-                      key10 === 'dnsServers' ||
-                      key10 === 'searchDomains' ||
-                      key10 === 'ntpServers'
+                      key19 === 'mode' ||
+                      key19 === 'leaseSeconds' ||
+                      key19 === 'dnsServers' ||
+                      key19 === 'searchDomains' ||
+                      key19 === 'ntpServers'
                     )
                   ) {
-                    const err88 = {
+                    const err151 = {
                       instancePath: instancePath + '/spec/subnet/dhcp',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key10 },
+                      params: { additionalProperty: key19 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err88];
+                      vErrors = [err151];
                     } else {
-                      vErrors.push(err88);
+                      vErrors.push(err151);
                     }
                     errors++;
                   }
                 }
-                if (data32.mode !== undefined) {
-                  const data33 = data32.mode;
-                  if (typeof data33 !== 'string') {
-                    const err89 = {
+                if (data58.mode !== undefined) {
+                  const data59 = data58.mode;
+                  if (typeof data59 !== 'string') {
+                    const err152 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/mode',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/type',
                       keyword: 'type',
@@ -12522,14 +15587,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err89];
+                      vErrors = [err152];
                     } else {
-                      vErrors.push(err89);
+                      vErrors.push(err152);
                     }
                     errors++;
                   }
-                  if (!(data33 === 'Enabled' || data33 === 'Disabled')) {
-                    const err90 = {
+                  if (!(data59 === 'Enabled' || data59 === 'Disabled')) {
+                    const err153 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/mode',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/enum',
                       keyword: 'enum',
@@ -12539,1205 +15604,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err90];
+                      vErrors = [err153];
                     } else {
-                      vErrors.push(err90);
+                      vErrors.push(err153);
                     }
                     errors++;
                   }
                 }
-                if (data32.leaseSeconds !== undefined) {
-                  const data34 = data32.leaseSeconds;
-                  if (!(typeof data34 == 'number' && !(data34 % 1) && !isNaN(data34) && isFinite(data34))) {
-                    const err91 = {
+                if (data58.leaseSeconds !== undefined) {
+                  const data60 = data58.leaseSeconds;
+                  if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
+                    const err154 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/type',
                       keyword: 'type',
                       params: { type: 'integer' },
                       message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err91];
-                    } else {
-                      vErrors.push(err91);
-                    }
-                    errors++;
-                  }
-                  if (typeof data34 == 'number' && isFinite(data34)) {
-                    if (data34 > 31536000 || isNaN(data34)) {
-                      const err92 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 31536000 },
-                        message: 'must be <= 31536000',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err92];
-                      } else {
-                        vErrors.push(err92);
-                      }
-                      errors++;
-                    }
-                    if (data34 < 60 || isNaN(data34)) {
-                      const err93 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 60 },
-                        message: 'must be >= 60',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err93];
-                      } else {
-                        vErrors.push(err93);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-                if (data32.dnsServers !== undefined) {
-                  const data35 = data32.dnsServers;
-                  if (Array.isArray(data35)) {
-                    if (data35.length > 4) {
-                      const err94 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 4 },
-                        message: 'must NOT have more than 4 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err94];
-                      } else {
-                        vErrors.push(err94);
-                      }
-                      errors++;
-                    }
-                    const len4 = data35.length;
-                    for (let i5 = 0; i5 < len4; i5++) {
-                      const data36 = data35[i5];
-                      if (typeof data36 === 'string') {
-                        if (data36.length > 64) {
-                          const err95 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i5,
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err95];
-                          } else {
-                            vErrors.push(err95);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err96 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i5,
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err96];
-                        } else {
-                          vErrors.push(err96);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err97 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err97];
-                    } else {
-                      vErrors.push(err97);
-                    }
-                    errors++;
-                  }
-                }
-                if (data32.searchDomains !== undefined) {
-                  const data37 = data32.searchDomains;
-                  if (Array.isArray(data37)) {
-                    if (data37.length > 8) {
-                      const err98 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 8 },
-                        message: 'must NOT have more than 8 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err98];
-                      } else {
-                        vErrors.push(err98);
-                      }
-                      errors++;
-                    }
-                    const len5 = data37.length;
-                    for (let i6 = 0; i6 < len5; i6++) {
-                      const data38 = data37[i6];
-                      if (typeof data38 === 'string') {
-                        if (data38.length > 253) {
-                          const err99 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i6,
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 253 },
-                            message: 'must NOT have more than 253 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err99];
-                          } else {
-                            vErrors.push(err99);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err100 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i6,
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err100];
-                        } else {
-                          vErrors.push(err100);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err101 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err101];
-                    } else {
-                      vErrors.push(err101);
-                    }
-                    errors++;
-                  }
-                }
-                if (data32.ntpServers !== undefined) {
-                  const data39 = data32.ntpServers;
-                  if (Array.isArray(data39)) {
-                    if (data39.length > 4) {
-                      const err102 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 4 },
-                        message: 'must NOT have more than 4 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err102];
-                      } else {
-                        vErrors.push(err102);
-                      }
-                      errors++;
-                    }
-                    const len6 = data39.length;
-                    for (let i7 = 0; i7 < len6; i7++) {
-                      const data40 = data39[i7];
-                      if (typeof data40 === 'string') {
-                        if (data40.length > 64) {
-                          const err103 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i7,
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err103];
-                          } else {
-                            vErrors.push(err103);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err104 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i7,
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err104];
-                        } else {
-                          vErrors.push(err104);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err105 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err105];
-                    } else {
-                      vErrors.push(err105);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err106 = {
-                  instancePath: instancePath + '/spec/subnet/dhcp',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err106];
-                } else {
-                  vErrors.push(err106);
-                }
-                errors++;
-              }
-            }
-            if (data23.retain !== undefined) {
-              const data41 = data23.retain;
-              if (typeof data41 !== 'string') {
-                const err107 = {
-                  instancePath: instancePath + '/spec/subnet/retain',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err107];
-                } else {
-                  vErrors.push(err107);
-                }
-                errors++;
-              }
-              if (
-                !(
-                  data41 === 'Never' ||
-                  data41 === 'StatefulSets' ||
-                  data41 === 'VirtualMachines' ||
-                  data41 === 'StatefulSetsAndVirtualMachines'
-                )
-              ) {
-                const err108 = {
-                  instancePath: instancePath + '/spec/subnet/retain',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err108];
-                } else {
-                  vErrors.push(err108);
-                }
-                errors++;
-              }
-            }
-            if (data23.mtu !== undefined) {
-              const data42 = data23.mtu;
-              if (!(typeof data42 == 'number' && !(data42 % 1) && !isNaN(data42) && isFinite(data42))) {
-                const err109 = {
-                  instancePath: instancePath + '/spec/subnet/mtu',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err109];
-                } else {
-                  vErrors.push(err109);
-                }
-                errors++;
-              }
-              if (typeof data42 == 'number' && isFinite(data42)) {
-                if (data42 > 9216 || isNaN(data42)) {
-                  const err110 = {
-                    instancePath: instancePath + '/spec/subnet/mtu',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 9216 },
-                    message: 'must be <= 9216',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err110];
-                  } else {
-                    vErrors.push(err110);
-                  }
-                  errors++;
-                }
-                if (data42 < 1280 || isNaN(data42)) {
-                  const err111 = {
-                    instancePath: instancePath + '/spec/subnet/mtu',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1280 },
-                    message: 'must be >= 1280',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err111];
-                  } else {
-                    vErrors.push(err111);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data23.limits !== undefined) {
-              const data43 = data23.limits;
-              if (data43 && typeof data43 == 'object' && !Array.isArray(data43)) {
-                for (const key11 in data43) {
-                  if (!(key11 === 'addressesPerNamespace')) {
-                    const err112 = {
-                      instancePath: instancePath + '/spec/subnet/limits',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key11 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err112];
-                    } else {
-                      vErrors.push(err112);
-                    }
-                    errors++;
-                  }
-                }
-                if (data43.addressesPerNamespace !== undefined) {
-                  const data44 = data43.addressesPerNamespace;
-                  if (!(typeof data44 == 'number' && !(data44 % 1) && !isNaN(data44) && isFinite(data44))) {
-                    const err113 = {
-                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                      schemaPath:
-                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err113];
-                    } else {
-                      vErrors.push(err113);
-                    }
-                    errors++;
-                  }
-                  if (typeof data44 == 'number' && isFinite(data44)) {
-                    if (data44 > 1000000 || isNaN(data44)) {
-                      const err114 = {
-                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 1000000 },
-                        message: 'must be <= 1000000',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err114];
-                      } else {
-                        vErrors.push(err114);
-                      }
-                      errors++;
-                    }
-                    if (data44 < 1 || isNaN(data44)) {
-                      const err115 = {
-                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 1 },
-                        message: 'must be >= 1',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err115];
-                      } else {
-                        vErrors.push(err115);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-              } else {
-                const err116 = {
-                  instancePath: instancePath + '/spec/subnet/limits',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err116];
-                } else {
-                  vErrors.push(err116);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err117 = {
-              instancePath: instancePath + '/spec/subnet',
-              schemaPath: '#/properties/spec/properties/subnet/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err117];
-            } else {
-              vErrors.push(err117);
-            }
-            errors++;
-          }
-        }
-        if (data3.gateway !== undefined) {
-          const data45 = data3.gateway;
-          if (data45 && typeof data45 == 'object' && !Array.isArray(data45)) {
-            if (data45.external === undefined) {
-              const err118 = {
-                instancePath: instancePath + '/spec/gateway',
-                schemaPath: '#/properties/spec/properties/gateway/required',
-                keyword: 'required',
-                params: { missingProperty: 'external' },
-                message: "must have required property '" + 'external' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err118];
-              } else {
-                vErrors.push(err118);
-              }
-              errors++;
-            }
-            if (data45.placement === undefined) {
-              const err119 = {
-                instancePath: instancePath + '/spec/gateway',
-                schemaPath: '#/properties/spec/properties/gateway/required',
-                keyword: 'required',
-                params: { missingProperty: 'placement' },
-                message: "must have required property '" + 'placement' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err119];
-              } else {
-                vErrors.push(err119);
-              }
-              errors++;
-            }
-            for (const key12 in data45) {
-              if (!(key12 === 'external' || key12 === 'placement' || key12 === 'qos')) {
-                const err120 = {
-                  instancePath: instancePath + '/spec/gateway',
-                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key12 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err120];
-                } else {
-                  vErrors.push(err120);
-                }
-                errors++;
-              }
-            }
-            if (data45.external !== undefined) {
-              const data46 = data45.external;
-              if (data46 && typeof data46 == 'object' && !Array.isArray(data46)) {
-                for (const key13 in data46) {
-                  if (!(key13 === 'subnet' || key13 === 'nodeAddress')) {
-                    const err121 = {
-                      instancePath: instancePath + '/spec/gateway/external',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key13 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err121];
-                    } else {
-                      vErrors.push(err121);
-                    }
-                    errors++;
-                  }
-                }
-                if (data46.subnet !== undefined) {
-                  const data47 = data46.subnet;
-                  if (typeof data47 === 'string') {
-                    if (data47.length > 63) {
-                      const err122 = {
-                        instancePath: instancePath + '/spec/gateway/external/subnet',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err122];
-                      } else {
-                        vErrors.push(err122);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err123 = {
-                      instancePath: instancePath + '/spec/gateway/external/subnet',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/external/properties/subnet/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err123];
-                    } else {
-                      vErrors.push(err123);
-                    }
-                    errors++;
-                  }
-                }
-                if (data46.nodeAddress !== undefined) {
-                  if (typeof data46.nodeAddress !== 'boolean') {
-                    const err124 = {
-                      instancePath: instancePath + '/spec/gateway/external/nodeAddress',
-                      schemaPath:
-                        '#/properties/spec/properties/gateway/properties/external/properties/nodeAddress/type',
-                      keyword: 'type',
-                      params: { type: 'boolean' },
-                      message: 'must be boolean',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err124];
-                    } else {
-                      vErrors.push(err124);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err125 = {
-                  instancePath: instancePath + '/spec/gateway/external',
-                  schemaPath: '#/properties/spec/properties/gateway/properties/external/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err125];
-                } else {
-                  vErrors.push(err125);
-                }
-                errors++;
-              }
-            }
-            if (data45.placement !== undefined) {
-              const data49 = data45.placement;
-              if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
-                if (data49.replicas === undefined) {
-                  const err126 = {
-                    instancePath: instancePath + '/spec/gateway/placement',
-                    schemaPath: '#/properties/spec/properties/gateway/properties/placement/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'replicas' },
-                    message: "must have required property '" + 'replicas' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err126];
-                  } else {
-                    vErrors.push(err126);
-                  }
-                  errors++;
-                }
-                for (const key14 in data49) {
-                  if (
-                    !(
-                      key14 === 'nodeSelector' ||
-                      key14 === 'replicas' ||
-                      key14 === 'preferredNodes' ||
-                      key14 === 'failback'
-                    )
-                  ) {
-                    const err127 = {
-                      instancePath: instancePath + '/spec/gateway/placement',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key14 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err127];
-                    } else {
-                      vErrors.push(err127);
-                    }
-                    errors++;
-                  }
-                }
-                if (data49.nodeSelector !== undefined) {
-                  const data50 = data49.nodeSelector;
-                  if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                    for (const key15 in data50) {
-                      if (!(key15 === 'matchLabels' || key15 === 'matchExpressions')) {
-                        const err128 = {
-                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key15 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err128];
-                        } else {
-                          vErrors.push(err128);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data50.matchLabels !== undefined) {
-                      const data51 = data50.matchLabels;
-                      if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-                        if (Object.keys(data51).length > 32) {
-                          const err129 = {
-                            instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/maxProperties',
-                            keyword: 'maxProperties',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 properties',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err129];
-                          } else {
-                            vErrors.push(err129);
-                          }
-                          errors++;
-                        }
-                        for (const key16 in data51) {
-                          const data52 = data51[key16];
-                          if (typeof data52 === 'string') {
-                            if (data52.length > 63) {
-                              const err130 = {
-                                instancePath:
-                                  instancePath +
-                                  '/spec/gateway/placement/nodeSelector/matchLabels/' +
-                                  key16.replace(/~/g, '~0').replace(/\//g, '~1'),
-                                schemaPath:
-                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 63 },
-                                message: 'must NOT have more than 63 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err130];
-                              } else {
-                                vErrors.push(err130);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err131 = {
-                              instancePath:
-                                instancePath +
-                                '/spec/gateway/placement/nodeSelector/matchLabels/' +
-                                key16.replace(/~/g, '~0').replace(/\//g, '~1'),
-                              schemaPath:
-                                '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err131];
-                            } else {
-                              vErrors.push(err131);
-                            }
-                            errors++;
-                          }
-                        }
-                      } else {
-                        const err132 = {
-                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/type',
-                          keyword: 'type',
-                          params: { type: 'object' },
-                          message: 'must be object',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err132];
-                        } else {
-                          vErrors.push(err132);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data50.matchExpressions !== undefined) {
-                      const data53 = data50.matchExpressions;
-                      if (Array.isArray(data53)) {
-                        if (data53.length > 16) {
-                          const err133 = {
-                            instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/maxItems',
-                            keyword: 'maxItems',
-                            params: { limit: 16 },
-                            message: 'must NOT have more than 16 items',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err133];
-                          } else {
-                            vErrors.push(err133);
-                          }
-                          errors++;
-                        }
-                        const len7 = data53.length;
-                        for (let i8 = 0; i8 < len7; i8++) {
-                          const data54 = data53[i8];
-                          if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                            if (data54.key === undefined) {
-                              const err134 = {
-                                instancePath:
-                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
-                                schemaPath:
-                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
-                                keyword: 'required',
-                                params: { missingProperty: 'key' },
-                                message: "must have required property '" + 'key' + "'",
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err134];
-                              } else {
-                                vErrors.push(err134);
-                              }
-                              errors++;
-                            }
-                            if (data54.operator === undefined) {
-                              const err135 = {
-                                instancePath:
-                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
-                                schemaPath:
-                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
-                                keyword: 'required',
-                                params: { missingProperty: 'operator' },
-                                message: "must have required property '" + 'operator' + "'",
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err135];
-                              } else {
-                                vErrors.push(err135);
-                              }
-                              errors++;
-                            }
-                            for (const key17 in data54) {
-                              if (!(key17 === 'key' || key17 === 'operator' || key17 === 'values')) {
-                                const err136 = {
-                                  instancePath:
-                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
-                                  schemaPath:
-                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
-                                  keyword: 'additionalProperties',
-                                  params: { additionalProperty: key17 },
-                                  message: 'must NOT have additional properties',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err136];
-                                } else {
-                                  vErrors.push(err136);
-                                }
-                                errors++;
-                              }
-                            }
-                            if (data54.key !== undefined) {
-                              const data55 = data54.key;
-                              if (typeof data55 === 'string') {
-                                if (data55.length > 317) {
-                                  const err137 = {
-                                    instancePath:
-                                      instancePath +
-                                      '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                      i8 +
-                                      '/key',
-                                    schemaPath:
-                                      '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
-                                    keyword: 'maxLength',
-                                    params: { limit: 317 },
-                                    message: 'must NOT have more than 317 characters',
-                                  };
-                                  if (vErrors === null) {
-                                    vErrors = [err137];
-                                  } else {
-                                    vErrors.push(err137);
-                                  }
-                                  errors++;
-                                }
-                              } else {
-                                const err138 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i8 +
-                                    '/key',
-                                  schemaPath:
-                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
-                                  keyword: 'type',
-                                  params: { type: 'string' },
-                                  message: 'must be string',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err138];
-                                } else {
-                                  vErrors.push(err138);
-                                }
-                                errors++;
-                              }
-                            }
-                            if (data54.operator !== undefined) {
-                              const data56 = data54.operator;
-                              if (typeof data56 !== 'string') {
-                                const err139 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i8 +
-                                    '/operator',
-                                  schemaPath:
-                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
-                                  keyword: 'type',
-                                  params: { type: 'string' },
-                                  message: 'must be string',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err139];
-                                } else {
-                                  vErrors.push(err139);
-                                }
-                                errors++;
-                              }
-                              if (
-                                !(
-                                  data56 === 'In' ||
-                                  data56 === 'NotIn' ||
-                                  data56 === 'Exists' ||
-                                  data56 === 'DoesNotExist'
-                                )
-                              ) {
-                                const err140 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i8 +
-                                    '/operator',
-                                  schemaPath:
-                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
-                                  keyword: 'enum',
-                                  params: {
-                                    allowedValues:
-                                      schema15.properties.spec.properties.gateway.properties.placement.properties
-                                        .nodeSelector.properties.matchExpressions.items.properties.operator.enum,
-                                  },
-                                  message: 'must be equal to one of the allowed values',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err140];
-                                } else {
-                                  vErrors.push(err140);
-                                }
-                                errors++;
-                              }
-                            }
-                            if (data54.values !== undefined) {
-                              const data57 = data54.values;
-                              if (Array.isArray(data57)) {
-                                if (data57.length > 32) {
-                                  const err141 = {
-                                    instancePath:
-                                      instancePath +
-                                      '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                      i8 +
-                                      '/values',
-                                    schemaPath:
-                                      '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
-                                    keyword: 'maxItems',
-                                    params: { limit: 32 },
-                                    message: 'must NOT have more than 32 items',
-                                  };
-                                  if (vErrors === null) {
-                                    vErrors = [err141];
-                                  } else {
-                                    vErrors.push(err141);
-                                  }
-                                  errors++;
-                                }
-                                const len8 = data57.length;
-                                for (let i9 = 0; i9 < len8; i9++) {
-                                  const data58 = data57[i9];
-                                  if (typeof data58 === 'string') {
-                                    if (data58.length > 63) {
-                                      const err142 = {
-                                        instancePath:
-                                          instancePath +
-                                          '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                          i8 +
-                                          '/values/' +
-                                          i9,
-                                        schemaPath:
-                                          '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
-                                        keyword: 'maxLength',
-                                        params: { limit: 63 },
-                                        message: 'must NOT have more than 63 characters',
-                                      };
-                                      if (vErrors === null) {
-                                        vErrors = [err142];
-                                      } else {
-                                        vErrors.push(err142);
-                                      }
-                                      errors++;
-                                    }
-                                  } else {
-                                    const err143 = {
-                                      instancePath:
-                                        instancePath +
-                                        '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                        i8 +
-                                        '/values/' +
-                                        i9,
-                                      schemaPath:
-                                        '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
-                                      keyword: 'type',
-                                      params: { type: 'string' },
-                                      message: 'must be string',
-                                    };
-                                    if (vErrors === null) {
-                                      vErrors = [err143];
-                                    } else {
-                                      vErrors.push(err143);
-                                    }
-                                    errors++;
-                                  }
-                                }
-                              } else {
-                                const err144 = {
-                                  instancePath:
-                                    instancePath +
-                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i8 +
-                                    '/values',
-                                  schemaPath:
-                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
-                                  keyword: 'type',
-                                  params: { type: 'array' },
-                                  message: 'must be array',
-                                };
-                                if (vErrors === null) {
-                                  vErrors = [err144];
-                                } else {
-                                  vErrors.push(err144);
-                                }
-                                errors++;
-                              }
-                            }
-                          } else {
-                            const err145 = {
-                              instancePath:
-                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i8,
-                              schemaPath:
-                                '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/type',
-                              keyword: 'type',
-                              params: { type: 'object' },
-                              message: 'must be object',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err145];
-                            } else {
-                              vErrors.push(err145);
-                            }
-                            errors++;
-                          }
-                        }
-                      } else {
-                        const err146 = {
-                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/type',
-                          keyword: 'type',
-                          params: { type: 'array' },
-                          message: 'must be array',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err146];
-                        } else {
-                          vErrors.push(err146);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err147 = {
-                      instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
-                      schemaPath:
-                        '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err147];
-                    } else {
-                      vErrors.push(err147);
-                    }
-                    errors++;
-                  }
-                }
-                if (data49.replicas !== undefined) {
-                  const data59 = data49.replicas;
-                  if (!(typeof data59 == 'number' && !(data59 % 1) && !isNaN(data59) && isFinite(data59))) {
-                    const err148 = {
-                      instancePath: instancePath + '/spec/gateway/placement/replicas',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/replicas/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err148];
-                    } else {
-                      vErrors.push(err148);
-                    }
-                    errors++;
-                  }
-                  if (typeof data59 == 'number' && isFinite(data59)) {
-                    if (data59 > 5 || isNaN(data59)) {
-                      const err149 = {
-                        instancePath: instancePath + '/spec/gateway/placement/replicas',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 5 },
-                        message: 'must be <= 5',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err149];
-                      } else {
-                        vErrors.push(err149);
-                      }
-                      errors++;
-                    }
-                    if (data59 < 1 || isNaN(data59)) {
-                      const err150 = {
-                        instancePath: instancePath + '/spec/gateway/placement/replicas',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 1 },
-                        message: 'must be >= 1',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err150];
-                      } else {
-                        vErrors.push(err150);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-                if (data49.preferredNodes !== undefined) {
-                  const data60 = data49.preferredNodes;
-                  if (Array.isArray(data60)) {
-                    if (data60.length > 5) {
-                      const err151 = {
-                        instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
-                        schemaPath:
-                          '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 5 },
-                        message: 'must NOT have more than 5 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err151];
-                      } else {
-                        vErrors.push(err151);
-                      }
-                      errors++;
-                    }
-                    const len9 = data60.length;
-                    for (let i10 = 0; i10 < len9; i10++) {
-                      const data61 = data60[i10];
-                      if (typeof data61 === 'string') {
-                        if (data61.length > 253) {
-                          const err152 = {
-                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i10,
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 253 },
-                            message: 'must NOT have more than 253 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err152];
-                          } else {
-                            vErrors.push(err152);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err153 = {
-                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i10,
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err153];
-                        } else {
-                          vErrors.push(err153);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err154 = {
-                      instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
-                      schemaPath:
-                        '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
                     };
                     if (vErrors === null) {
                       vErrors = [err154];
@@ -13746,230 +15628,232 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     }
                     errors++;
                   }
-                }
-                if (data49.failback !== undefined) {
-                  const data62 = data49.failback;
-                  if (typeof data62 !== 'string') {
-                    const err155 = {
-                      instancePath: instancePath + '/spec/gateway/placement/failback',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err155];
-                    } else {
-                      vErrors.push(err155);
-                    }
-                    errors++;
-                  }
-                  if (!(data62 === 'Always' || data62 === 'Never')) {
-                    const err156 = {
-                      instancePath: instancePath + '/spec/gateway/placement/failback',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/enum',
-                      keyword: 'enum',
-                      params: {
-                        allowedValues:
-                          schema15.properties.spec.properties.gateway.properties.placement.properties.failback.enum,
-                      },
-                      message: 'must be equal to one of the allowed values',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err156];
-                    } else {
-                      vErrors.push(err156);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err157 = {
-                  instancePath: instancePath + '/spec/gateway/placement',
-                  schemaPath: '#/properties/spec/properties/gateway/properties/placement/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err157];
-                } else {
-                  vErrors.push(err157);
-                }
-                errors++;
-              }
-            }
-            if (data45.qos !== undefined) {
-              const data63 = data45.qos;
-              if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
-                for (const key18 in data63) {
-                  if (!(key18 === 'ingress' || key18 === 'egress')) {
-                    const err158 = {
-                      instancePath: instancePath + '/spec/gateway/qos',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key18 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err158];
-                    } else {
-                      vErrors.push(err158);
-                    }
-                    errors++;
-                  }
-                }
-                if (data63.ingress !== undefined) {
-                  const data64 = data63.ingress;
-                  if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
-                    if (data64.rate === undefined) {
-                      const err159 = {
-                        instancePath: instancePath + '/spec/gateway/qos/ingress',
-                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
+                  if (typeof data60 == 'number' && isFinite(data60)) {
+                    if (data60 > 31536000 || isNaN(data60)) {
+                      const err155 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 31536000 },
+                        message: 'must be <= 31536000',
                       };
                       if (vErrors === null) {
-                        vErrors = [err159];
+                        vErrors = [err155];
                       } else {
-                        vErrors.push(err159);
+                        vErrors.push(err155);
                       }
                       errors++;
                     }
-                    for (const key19 in data64) {
-                      if (!(key19 === 'rate' || key19 === 'burst')) {
-                        const err160 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key19 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err160];
-                        } else {
-                          vErrors.push(err160);
-                        }
-                        errors++;
+                    if (data60 < 60 || isNaN(data60)) {
+                      const err156 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 60 },
+                        message: 'must be >= 60',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err156];
+                      } else {
+                        vErrors.push(err156);
                       }
+                      errors++;
                     }
-                    if (data64.rate !== undefined) {
-                      const data65 = data64.rate;
-                      if (typeof data65 === 'string') {
-                        if (data65.length > 32) {
-                          const err161 = {
-                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                  }
+                }
+                if (data58.dnsServers !== undefined) {
+                  const data61 = data58.dnsServers;
+                  if (Array.isArray(data61)) {
+                    if (data61.length > 4) {
+                      const err157 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err157];
+                      } else {
+                        vErrors.push(err157);
+                      }
+                      errors++;
+                    }
+                    const len10 = data61.length;
+                    for (let i11 = 0; i11 < len10; i11++) {
+                      const data62 = data61[i11];
+                      if (typeof data62 === 'string') {
+                        if (data62.length > 64) {
+                          const err158 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i11,
                             schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/maxLength',
                             keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err161];
+                            vErrors = [err158];
                           } else {
-                            vErrors.push(err161);
+                            vErrors.push(err158);
                           }
                           errors++;
                         }
                       } else {
-                        const err162 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                        const err159 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i11,
                           schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/type',
                           keyword: 'type',
                           params: { type: 'string' },
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err162];
+                          vErrors = [err159];
                         } else {
-                          vErrors.push(err162);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data64.burst !== undefined) {
-                      const data66 = data64.burst;
-                      if (typeof data66 === 'string') {
-                        if (data66.length > 32) {
-                          const err163 = {
-                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err163];
-                          } else {
-                            vErrors.push(err163);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err164 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err164];
-                        } else {
-                          vErrors.push(err164);
+                          vErrors.push(err159);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err165 = {
-                      instancePath: instancePath + '/spec/gateway/qos/ingress',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
+                    const err160 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/type',
                       keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
+                      params: { type: 'array' },
+                      message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err165];
+                      vErrors = [err160];
                     } else {
-                      vErrors.push(err165);
+                      vErrors.push(err160);
                     }
                     errors++;
                   }
                 }
-                if (data63.egress !== undefined) {
-                  const data67 = data63.egress;
-                  if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
-                    if (data67.rate === undefined) {
-                      const err166 = {
-                        instancePath: instancePath + '/spec/gateway/qos/egress',
-                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
+                if (data58.searchDomains !== undefined) {
+                  const data63 = data58.searchDomains;
+                  if (Array.isArray(data63)) {
+                    if (data63.length > 8) {
+                      const err161 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 8 },
+                        message: 'must NOT have more than 8 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err166];
+                        vErrors = [err161];
                       } else {
-                        vErrors.push(err166);
+                        vErrors.push(err161);
                       }
                       errors++;
                     }
-                    for (const key20 in data67) {
-                      if (!(key20 === 'rate' || key20 === 'burst')) {
-                        const err167 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress',
+                    const len11 = data63.length;
+                    for (let i12 = 0; i12 < len11; i12++) {
+                      const data64 = data63[i12];
+                      if (typeof data64 === 'string') {
+                        if (data64.length > 253) {
+                          const err162 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i12,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 253 },
+                            message: 'must NOT have more than 253 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err162];
+                          } else {
+                            vErrors.push(err162);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err163 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i12,
                           schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key20 },
-                          message: 'must NOT have additional properties',
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err163];
+                        } else {
+                          vErrors.push(err163);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err164 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err164];
+                    } else {
+                      vErrors.push(err164);
+                    }
+                    errors++;
+                  }
+                }
+                if (data58.ntpServers !== undefined) {
+                  const data65 = data58.ntpServers;
+                  if (Array.isArray(data65)) {
+                    if (data65.length > 4) {
+                      const err165 = {
+                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err165];
+                      } else {
+                        vErrors.push(err165);
+                      }
+                      errors++;
+                    }
+                    const len12 = data65.length;
+                    for (let i13 = 0; i13 < len12; i13++) {
+                      const data66 = data65[i13];
+                      if (typeof data66 === 'string') {
+                        if (data66.length > 64) {
+                          const err166 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i13,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err166];
+                          } else {
+                            vErrors.push(err166);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err167 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i13,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
                         };
                         if (vErrors === null) {
                           vErrors = [err167];
@@ -13979,195 +15863,299 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
-                    if (data67.rate !== undefined) {
-                      const data68 = data67.rate;
-                      if (typeof data68 === 'string') {
-                        if (data68.length > 32) {
-                          const err168 = {
-                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err168];
-                          } else {
-                            vErrors.push(err168);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err169 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err169];
-                        } else {
-                          vErrors.push(err169);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data67.burst !== undefined) {
-                      const data69 = data67.burst;
-                      if (typeof data69 === 'string') {
-                        if (data69.length > 32) {
-                          const err170 = {
-                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err170];
-                          } else {
-                            vErrors.push(err170);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err171 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err171];
-                        } else {
-                          vErrors.push(err171);
-                        }
-                        errors++;
-                      }
-                    }
                   } else {
-                    const err172 = {
-                      instancePath: instancePath + '/spec/gateway/qos/egress',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/type',
+                    const err168 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/type',
                       keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
+                      params: { type: 'array' },
+                      message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err172];
+                      vErrors = [err168];
                     } else {
-                      vErrors.push(err172);
+                      vErrors.push(err168);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err173 = {
-                  instancePath: instancePath + '/spec/gateway/qos',
-                  schemaPath: '#/properties/spec/properties/gateway/properties/qos/type',
+                const err169 = {
+                  instancePath: instancePath + '/spec/subnet/dhcp',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err173];
+                  vErrors = [err169];
                 } else {
-                  vErrors.push(err173);
+                  vErrors.push(err169);
+                }
+                errors++;
+              }
+            }
+            if (data49.retain !== undefined) {
+              const data67 = data49.retain;
+              if (typeof data67 !== 'string') {
+                const err170 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err170];
+                } else {
+                  vErrors.push(err170);
+                }
+                errors++;
+              }
+              if (
+                !(
+                  data67 === 'Never' ||
+                  data67 === 'StatefulSets' ||
+                  data67 === 'VirtualMachines' ||
+                  data67 === 'StatefulSetsAndVirtualMachines'
+                )
+              ) {
+                const err171 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err171];
+                } else {
+                  vErrors.push(err171);
+                }
+                errors++;
+              }
+            }
+            if (data49.mtu !== undefined) {
+              const data68 = data49.mtu;
+              if (!(typeof data68 == 'number' && !(data68 % 1) && !isNaN(data68) && isFinite(data68))) {
+                const err172 = {
+                  instancePath: instancePath + '/spec/subnet/mtu',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err172];
+                } else {
+                  vErrors.push(err172);
+                }
+                errors++;
+              }
+              if (typeof data68 == 'number' && isFinite(data68)) {
+                if (data68 > 9216 || isNaN(data68)) {
+                  const err173 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 9216 },
+                    message: 'must be <= 9216',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err173];
+                  } else {
+                    vErrors.push(err173);
+                  }
+                  errors++;
+                }
+                if (data68 < 1280 || isNaN(data68)) {
+                  const err174 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1280 },
+                    message: 'must be >= 1280',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err174];
+                  } else {
+                    vErrors.push(err174);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data49.limits !== undefined) {
+              const data69 = data49.limits;
+              if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
+                for (const key20 in data69) {
+                  if (!(key20 === 'addressesPerNamespace')) {
+                    const err175 = {
+                      instancePath: instancePath + '/spec/subnet/limits',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key20 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err175];
+                    } else {
+                      vErrors.push(err175);
+                    }
+                    errors++;
+                  }
+                }
+                if (data69.addressesPerNamespace !== undefined) {
+                  const data70 = data69.addressesPerNamespace;
+                  if (!(typeof data70 == 'number' && !(data70 % 1) && !isNaN(data70) && isFinite(data70))) {
+                    const err176 = {
+                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                      schemaPath:
+                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err176];
+                    } else {
+                      vErrors.push(err176);
+                    }
+                    errors++;
+                  }
+                  if (typeof data70 == 'number' && isFinite(data70)) {
+                    if (data70 > 1000000 || isNaN(data70)) {
+                      const err177 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 1000000 },
+                        message: 'must be <= 1000000',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err177];
+                      } else {
+                        vErrors.push(err177);
+                      }
+                      errors++;
+                    }
+                    if (data70 < 1 || isNaN(data70)) {
+                      const err178 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err178];
+                      } else {
+                        vErrors.push(err178);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err179 = {
+                  instancePath: instancePath + '/spec/subnet/limits',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err179];
+                } else {
+                  vErrors.push(err179);
                 }
                 errors++;
               }
             }
           } else {
-            const err174 = {
-              instancePath: instancePath + '/spec/gateway',
-              schemaPath: '#/properties/spec/properties/gateway/type',
+            const err180 = {
+              instancePath: instancePath + '/spec/subnet',
+              schemaPath: '#/properties/spec/properties/subnet/type',
               keyword: 'type',
               params: { type: 'object' },
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err174];
+              vErrors = [err180];
             } else {
-              vErrors.push(err174);
+              vErrors.push(err180);
             }
             errors++;
           }
         }
-        if (data3.sharedVpc !== undefined) {
-          const data70 = data3.sharedVpc;
-          if (typeof data70 === 'string') {
-            if (data70.length > 63) {
-              const err175 = {
-                instancePath: instancePath + '/spec/sharedVpc',
-                schemaPath: '#/properties/spec/properties/sharedVpc/maxLength',
-                keyword: 'maxLength',
-                params: { limit: 63 },
-                message: 'must NOT have more than 63 characters',
+        if (data3.gateway !== undefined) {
+          const data71 = data3.gateway;
+          if (data71 && typeof data71 == 'object' && !Array.isArray(data71)) {
+            if (data71.external === undefined) {
+              const err181 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'external' },
+                message: "must have required property '" + 'external' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err175];
+                vErrors = [err181];
               } else {
-                vErrors.push(err175);
+                vErrors.push(err181);
               }
               errors++;
             }
-          } else {
-            const err176 = {
-              instancePath: instancePath + '/spec/sharedVpc',
-              schemaPath: '#/properties/spec/properties/sharedVpc/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err176];
-            } else {
-              vErrors.push(err176);
-            }
-            errors++;
-          }
-        }
-        if (data3.allowFrom !== undefined) {
-          const data71 = data3.allowFrom;
-          if (Array.isArray(data71)) {
-            if (data71.length > 16) {
-              const err177 = {
-                instancePath: instancePath + '/spec/allowFrom',
-                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+            if (data71.placement === undefined) {
+              const err182 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'placement' },
+                message: "must have required property '" + 'placement' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err177];
+                vErrors = [err182];
               } else {
-                vErrors.push(err177);
+                vErrors.push(err182);
               }
               errors++;
             }
-            const len10 = data71.length;
-            for (let i11 = 0; i11 < len10; i11++) {
-              const data72 = data71[i11];
+            for (const key21 in data71) {
+              if (!(key21 === 'external' || key21 === 'placement' || key21 === 'qos')) {
+                const err183 = {
+                  instancePath: instancePath + '/spec/gateway',
+                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key21 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err183];
+                } else {
+                  vErrors.push(err183);
+                }
+                errors++;
+              }
+            }
+            if (data71.external !== undefined) {
+              const data72 = data71.external;
               if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
-                for (const key21 in data72) {
-                  if (!(key21 === 'subnet' || key21 === 'cidr' || key21 === 'ports')) {
-                    const err178 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i11,
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
+                for (const key22 in data72) {
+                  if (!(key22 === 'subnet' || key22 === 'nodeAddress')) {
+                    const err184 = {
+                      instancePath: instancePath + '/spec/gateway/external',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key21 },
+                      params: { additionalProperty: key22 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err178];
+                      vErrors = [err184];
                     } else {
-                      vErrors.push(err178);
+                      vErrors.push(err184);
                     }
                     errors++;
                   }
@@ -14176,259 +16164,167 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   const data73 = data72.subnet;
                   if (typeof data73 === 'string') {
                     if (data73.length > 63) {
-                      const err179 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/subnet',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
+                      const err185 = {
+                        instancePath: instancePath + '/spec/gateway/external/subnet',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err179];
+                        vErrors = [err185];
                       } else {
-                        vErrors.push(err179);
+                        vErrors.push(err185);
                       }
                       errors++;
                     }
                   } else {
-                    const err180 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i11 + '/subnet',
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/type',
+                    const err186 = {
+                      instancePath: instancePath + '/spec/gateway/external/subnet',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/properties/subnet/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err180];
+                      vErrors = [err186];
                     } else {
-                      vErrors.push(err180);
+                      vErrors.push(err186);
                     }
                     errors++;
                   }
                 }
-                if (data72.cidr !== undefined) {
-                  const data74 = data72.cidr;
-                  if (typeof data74 === 'string') {
-                    if (data74.length > 64) {
-                      const err181 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/cidr',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 64 },
-                        message: 'must NOT have more than 64 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err181];
-                      } else {
-                        vErrors.push(err181);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err182 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i11 + '/cidr',
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/type',
+                if (data72.nodeAddress !== undefined) {
+                  if (typeof data72.nodeAddress !== 'boolean') {
+                    const err187 = {
+                      instancePath: instancePath + '/spec/gateway/external/nodeAddress',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/external/properties/nodeAddress/type',
                       keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
+                      params: { type: 'boolean' },
+                      message: 'must be boolean',
                     };
                     if (vErrors === null) {
-                      vErrors = [err182];
+                      vErrors = [err187];
                     } else {
-                      vErrors.push(err182);
+                      vErrors.push(err187);
                     }
                     errors++;
                   }
                 }
-                if (data72.ports !== undefined) {
-                  const data75 = data72.ports;
-                  if (Array.isArray(data75)) {
-                    if (data75.length > 16) {
-                      const err183 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 16 },
-                        message: 'must NOT have more than 16 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err183];
-                      } else {
-                        vErrors.push(err183);
-                      }
-                      errors++;
+              } else {
+                const err188 = {
+                  instancePath: instancePath + '/spec/gateway/external',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/external/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err188];
+                } else {
+                  vErrors.push(err188);
+                }
+                errors++;
+              }
+            }
+            if (data71.placement !== undefined) {
+              const data75 = data71.placement;
+              if (data75 && typeof data75 == 'object' && !Array.isArray(data75)) {
+                if (data75.replicas === undefined) {
+                  const err189 = {
+                    instancePath: instancePath + '/spec/gateway/placement',
+                    schemaPath: '#/properties/spec/properties/gateway/properties/placement/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'replicas' },
+                    message: "must have required property '" + 'replicas' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err189];
+                  } else {
+                    vErrors.push(err189);
+                  }
+                  errors++;
+                }
+                for (const key23 in data75) {
+                  if (
+                    !(
+                      key23 === 'nodeSelector' ||
+                      key23 === 'replicas' ||
+                      key23 === 'preferredNodes' ||
+                      key23 === 'failback'
+                    )
+                  ) {
+                    const err190 = {
+                      instancePath: instancePath + '/spec/gateway/placement',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key23 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err190];
+                    } else {
+                      vErrors.push(err190);
                     }
-                    if (data75.length < 1) {
-                      const err184 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/minItems',
-                        keyword: 'minItems',
-                        params: { limit: 1 },
-                        message: 'must NOT have fewer than 1 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err184];
-                      } else {
-                        vErrors.push(err184);
+                    errors++;
+                  }
+                }
+                if (data75.nodeSelector !== undefined) {
+                  const data76 = data75.nodeSelector;
+                  if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
+                    for (const key24 in data76) {
+                      if (!(key24 === 'matchLabels' || key24 === 'matchExpressions')) {
+                        const err191 = {
+                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key24 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err191];
+                        } else {
+                          vErrors.push(err191);
+                        }
+                        errors++;
                       }
-                      errors++;
                     }
-                    const len11 = data75.length;
-                    for (let i12 = 0; i12 < len11; i12++) {
-                      const data76 = data75[i12];
-                      if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
-                        if (data76.protocol === undefined) {
-                          const err185 = {
-                            instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12,
-                            schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/required',
-                            keyword: 'required',
-                            params: { missingProperty: 'protocol' },
-                            message: "must have required property '" + 'protocol' + "'",
+                    if (data76.matchLabels !== undefined) {
+                      const data77 = data76.matchLabels;
+                      if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
+                        if (Object.keys(data77).length > 32) {
+                          const err192 = {
+                            instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err185];
+                            vErrors = [err192];
                           } else {
-                            vErrors.push(err185);
+                            vErrors.push(err192);
                           }
                           errors++;
                         }
-                        for (const key22 in data76) {
-                          if (!(key22 === 'protocol' || key22 === 'port' || key22 === 'endPort')) {
-                            const err186 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12,
-                              schemaPath:
-                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/additionalProperties',
-                              keyword: 'additionalProperties',
-                              params: { additionalProperty: key22 },
-                              message: 'must NOT have additional properties',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err186];
-                            } else {
-                              vErrors.push(err186);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data76.protocol !== undefined) {
-                          const data77 = data76.protocol;
-                          if (typeof data77 !== 'string') {
-                            const err187 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/protocol',
-                              schemaPath:
-                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err187];
-                            } else {
-                              vErrors.push(err187);
-                            }
-                            errors++;
-                          }
-                          if (!(data77 === 'TCP' || data77 === 'UDP' || data77 === 'SCTP')) {
-                            const err188 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/protocol',
-                              schemaPath:
-                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/enum',
-                              keyword: 'enum',
-                              params: {
-                                allowedValues:
-                                  schema15.properties.spec.properties.allowFrom.items.properties.ports.items.properties
-                                    .protocol.enum,
-                              },
-                              message: 'must be equal to one of the allowed values',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err188];
-                            } else {
-                              vErrors.push(err188);
-                            }
-                            errors++;
-                          }
-                        }
-                        if (data76.port !== undefined) {
-                          const data78 = data76.port;
-                          if (!(typeof data78 == 'number' && !(data78 % 1) && !isNaN(data78) && isFinite(data78))) {
-                            const err189 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/port',
-                              schemaPath:
-                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/type',
-                              keyword: 'type',
-                              params: { type: 'integer' },
-                              message: 'must be integer',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err189];
-                            } else {
-                              vErrors.push(err189);
-                            }
-                            errors++;
-                          }
-                          if (typeof data78 == 'number' && isFinite(data78)) {
-                            if (data78 > 65535 || isNaN(data78)) {
-                              const err190 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/port',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/maximum',
-                                keyword: 'maximum',
-                                params: { comparison: '<=', limit: 65535 },
-                                message: 'must be <= 65535',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err190];
-                              } else {
-                                vErrors.push(err190);
-                              }
-                              errors++;
-                            }
-                            if (data78 < 1 || isNaN(data78)) {
-                              const err191 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/port',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/minimum',
-                                keyword: 'minimum',
-                                params: { comparison: '>=', limit: 1 },
-                                message: 'must be >= 1',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err191];
-                              } else {
-                                vErrors.push(err191);
-                              }
-                              errors++;
-                            }
-                          }
-                        }
-                        if (data76.endPort !== undefined) {
-                          const data79 = data76.endPort;
-                          if (!(typeof data79 == 'number' && !(data79 % 1) && !isNaN(data79) && isFinite(data79))) {
-                            const err192 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/endPort',
-                              schemaPath:
-                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/type',
-                              keyword: 'type',
-                              params: { type: 'integer' },
-                              message: 'must be integer',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err192];
-                            } else {
-                              vErrors.push(err192);
-                            }
-                            errors++;
-                          }
-                          if (typeof data79 == 'number' && isFinite(data79)) {
-                            if (data79 > 65535 || isNaN(data79)) {
+                        for (const key25 in data77) {
+                          const data78 = data77[key25];
+                          if (typeof data78 === 'string') {
+                            if (data78.length > 63) {
                               const err193 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/endPort',
+                                instancePath:
+                                  instancePath +
+                                  '/spec/gateway/placement/nodeSelector/matchLabels/' +
+                                  key25.replace(/~/g, '~0').replace(/\//g, '~1'),
                                 schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/maximum',
-                                keyword: 'maximum',
-                                params: { comparison: '<=', limit: 65535 },
-                                message: 'must be <= 65535',
+                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
                                 vErrors = [err193];
@@ -14437,28 +16333,31 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               }
                               errors++;
                             }
-                            if (data79 < 1 || isNaN(data79)) {
-                              const err194 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12 + '/endPort',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/minimum',
-                                keyword: 'minimum',
-                                params: { comparison: '>=', limit: 1 },
-                                message: 'must be >= 1',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err194];
-                              } else {
-                                vErrors.push(err194);
-                              }
-                              errors++;
+                          } else {
+                            const err194 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/gateway/placement/nodeSelector/matchLabels/' +
+                                key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err194];
+                            } else {
+                              vErrors.push(err194);
                             }
+                            errors++;
                           }
                         }
                       } else {
                         const err195 = {
-                          instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports/' + i12,
-                          schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/type',
+                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/type',
                           keyword: 'type',
                           params: { type: 'object' },
                           message: 'must be object',
@@ -14471,40 +16370,1206 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         errors++;
                       }
                     }
+                    if (data76.matchExpressions !== undefined) {
+                      const data79 = data76.matchExpressions;
+                      if (Array.isArray(data79)) {
+                        if (data79.length > 16) {
+                          const err196 = {
+                            instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err196];
+                          } else {
+                            vErrors.push(err196);
+                          }
+                          errors++;
+                        }
+                        const len13 = data79.length;
+                        for (let i14 = 0; i14 < len13; i14++) {
+                          const data80 = data79[i14];
+                          if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
+                            if (data80.key === undefined) {
+                              const err197 = {
+                                instancePath:
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                schemaPath:
+                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err197];
+                              } else {
+                                vErrors.push(err197);
+                              }
+                              errors++;
+                            }
+                            if (data80.operator === undefined) {
+                              const err198 = {
+                                instancePath:
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                schemaPath:
+                                  '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err198];
+                              } else {
+                                vErrors.push(err198);
+                              }
+                              errors++;
+                            }
+                            for (const key26 in data80) {
+                              if (!(key26 === 'key' || key26 === 'operator' || key26 === 'values')) {
+                                const err199 = {
+                                  instancePath:
+                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key26 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err199];
+                                } else {
+                                  vErrors.push(err199);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data80.key !== undefined) {
+                              const data81 = data80.key;
+                              if (typeof data81 === 'string') {
+                                if (data81.length > 317) {
+                                  const err200 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                      i14 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err200];
+                                  } else {
+                                    vErrors.push(err200);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err201 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i14 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err201];
+                                } else {
+                                  vErrors.push(err201);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data80.operator !== undefined) {
+                              const data82 = data80.operator;
+                              if (typeof data82 !== 'string') {
+                                const err202 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i14 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err202];
+                                } else {
+                                  vErrors.push(err202);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data82 === 'In' ||
+                                  data82 === 'NotIn' ||
+                                  data82 === 'Exists' ||
+                                  data82 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err203 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i14 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema15.properties.spec.properties.gateway.properties.placement.properties
+                                        .nodeSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err203];
+                                } else {
+                                  vErrors.push(err203);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data80.values !== undefined) {
+                              const data83 = data80.values;
+                              if (Array.isArray(data83)) {
+                                if (data83.length > 32) {
+                                  const err204 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                      i14 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err204];
+                                  } else {
+                                    vErrors.push(err204);
+                                  }
+                                  errors++;
+                                }
+                                const len14 = data83.length;
+                                for (let i15 = 0; i15 < len14; i15++) {
+                                  const data84 = data83[i15];
+                                  if (typeof data84 === 'string') {
+                                    if (data84.length > 63) {
+                                      const err205 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                          i14 +
+                                          '/values/' +
+                                          i15,
+                                        schemaPath:
+                                          '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err205];
+                                      } else {
+                                        vErrors.push(err205);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err206 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                        i14 +
+                                        '/values/' +
+                                        i15,
+                                      schemaPath:
+                                        '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err206];
+                                    } else {
+                                      vErrors.push(err206);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err207 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/gateway/placement/nodeSelector/matchExpressions/' +
+                                    i14 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err207];
+                                } else {
+                                  vErrors.push(err207);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err208 = {
+                              instancePath:
+                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                              schemaPath:
+                                '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err208];
+                            } else {
+                              vErrors.push(err208);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err209 = {
+                          instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err209];
+                        } else {
+                          vErrors.push(err209);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err196 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i11 + '/ports',
+                    const err210 = {
+                      instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err210];
+                    } else {
+                      vErrors.push(err210);
+                    }
+                    errors++;
+                  }
+                }
+                if (data75.replicas !== undefined) {
+                  const data85 = data75.replicas;
+                  if (!(typeof data85 == 'number' && !(data85 % 1) && !isNaN(data85) && isFinite(data85))) {
+                    const err211 = {
+                      instancePath: instancePath + '/spec/gateway/placement/replicas',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/replicas/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err211];
+                    } else {
+                      vErrors.push(err211);
+                    }
+                    errors++;
+                  }
+                  if (typeof data85 == 'number' && isFinite(data85)) {
+                    if (data85 > 5 || isNaN(data85)) {
+                      const err212 = {
+                        instancePath: instancePath + '/spec/gateway/placement/replicas',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 5 },
+                        message: 'must be <= 5',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err212];
+                      } else {
+                        vErrors.push(err212);
+                      }
+                      errors++;
+                    }
+                    if (data85 < 1 || isNaN(data85)) {
+                      const err213 = {
+                        instancePath: instancePath + '/spec/gateway/placement/replicas',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/replicas/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err213];
+                      } else {
+                        vErrors.push(err213);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+                if (data75.preferredNodes !== undefined) {
+                  const data86 = data75.preferredNodes;
+                  if (Array.isArray(data86)) {
+                    if (data86.length > 5) {
+                      const err214 = {
+                        instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 5 },
+                        message: 'must NOT have more than 5 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err214];
+                      } else {
+                        vErrors.push(err214);
+                      }
+                      errors++;
+                    }
+                    const len15 = data86.length;
+                    for (let i16 = 0; i16 < len15; i16++) {
+                      const data87 = data86[i16];
+                      if (typeof data87 === 'string') {
+                        if (data87.length > 253) {
+                          const err215 = {
+                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i16,
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 253 },
+                            message: 'must NOT have more than 253 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err215];
+                          } else {
+                            vErrors.push(err215);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err216 = {
+                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i16,
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err216];
+                        } else {
+                          vErrors.push(err216);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err217 = {
+                      instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
+                      schemaPath:
+                        '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err217];
+                    } else {
+                      vErrors.push(err217);
+                    }
+                    errors++;
+                  }
+                }
+                if (data75.failback !== undefined) {
+                  const data88 = data75.failback;
+                  if (typeof data88 !== 'string') {
+                    const err218 = {
+                      instancePath: instancePath + '/spec/gateway/placement/failback',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err218];
+                    } else {
+                      vErrors.push(err218);
+                    }
+                    errors++;
+                  }
+                  if (!(data88 === 'Always' || data88 === 'Never')) {
+                    const err219 = {
+                      instancePath: instancePath + '/spec/gateway/placement/failback',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues:
+                          schema15.properties.spec.properties.gateway.properties.placement.properties.failback.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err219];
+                    } else {
+                      vErrors.push(err219);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err220 = {
+                  instancePath: instancePath + '/spec/gateway/placement',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/placement/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err220];
+                } else {
+                  vErrors.push(err220);
+                }
+                errors++;
+              }
+            }
+            if (data71.qos !== undefined) {
+              const data89 = data71.qos;
+              if (data89 && typeof data89 == 'object' && !Array.isArray(data89)) {
+                for (const key27 in data89) {
+                  if (!(key27 === 'ingress' || key27 === 'egress')) {
+                    const err221 = {
+                      instancePath: instancePath + '/spec/gateway/qos',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key27 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err221];
+                    } else {
+                      vErrors.push(err221);
+                    }
+                    errors++;
+                  }
+                }
+                if (data89.ingress !== undefined) {
+                  const data90 = data89.ingress;
+                  if (data90 && typeof data90 == 'object' && !Array.isArray(data90)) {
+                    if (data90.rate === undefined) {
+                      const err222 = {
+                        instancePath: instancePath + '/spec/gateway/qos/ingress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err222];
+                      } else {
+                        vErrors.push(err222);
+                      }
+                      errors++;
+                    }
+                    for (const key28 in data90) {
+                      if (!(key28 === 'rate' || key28 === 'burst')) {
+                        const err223 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key28 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err223];
+                        } else {
+                          vErrors.push(err223);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data90.rate !== undefined) {
+                      const data91 = data90.rate;
+                      if (typeof data91 === 'string') {
+                        if (data91.length > 32) {
+                          const err224 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err224];
+                          } else {
+                            vErrors.push(err224);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err225 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err225];
+                        } else {
+                          vErrors.push(err225);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data90.burst !== undefined) {
+                      const data92 = data90.burst;
+                      if (typeof data92 === 'string') {
+                        if (data92.length > 32) {
+                          const err226 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err226];
+                          } else {
+                            vErrors.push(err226);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err227 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err227];
+                        } else {
+                          vErrors.push(err227);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err228 = {
+                      instancePath: instancePath + '/spec/gateway/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err228];
+                    } else {
+                      vErrors.push(err228);
+                    }
+                    errors++;
+                  }
+                }
+                if (data89.egress !== undefined) {
+                  const data93 = data89.egress;
+                  if (data93 && typeof data93 == 'object' && !Array.isArray(data93)) {
+                    if (data93.rate === undefined) {
+                      const err229 = {
+                        instancePath: instancePath + '/spec/gateway/qos/egress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err229];
+                      } else {
+                        vErrors.push(err229);
+                      }
+                      errors++;
+                    }
+                    for (const key29 in data93) {
+                      if (!(key29 === 'rate' || key29 === 'burst')) {
+                        const err230 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key29 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err230];
+                        } else {
+                          vErrors.push(err230);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data93.rate !== undefined) {
+                      const data94 = data93.rate;
+                      if (typeof data94 === 'string') {
+                        if (data94.length > 32) {
+                          const err231 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err231];
+                          } else {
+                            vErrors.push(err231);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err232 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err232];
+                        } else {
+                          vErrors.push(err232);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data93.burst !== undefined) {
+                      const data95 = data93.burst;
+                      if (typeof data95 === 'string') {
+                        if (data95.length > 32) {
+                          const err233 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err233];
+                          } else {
+                            vErrors.push(err233);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err234 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err234];
+                        } else {
+                          vErrors.push(err234);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err235 = {
+                      instancePath: instancePath + '/spec/gateway/qos/egress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err235];
+                    } else {
+                      vErrors.push(err235);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err236 = {
+                  instancePath: instancePath + '/spec/gateway/qos',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/qos/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err236];
+                } else {
+                  vErrors.push(err236);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err237 = {
+              instancePath: instancePath + '/spec/gateway',
+              schemaPath: '#/properties/spec/properties/gateway/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err237];
+            } else {
+              vErrors.push(err237);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedVpc !== undefined) {
+          const data96 = data3.sharedVpc;
+          if (typeof data96 === 'string') {
+            if (data96.length > 63) {
+              const err238 = {
+                instancePath: instancePath + '/spec/sharedVpc',
+                schemaPath: '#/properties/spec/properties/sharedVpc/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err238];
+              } else {
+                vErrors.push(err238);
+              }
+              errors++;
+            }
+          } else {
+            const err239 = {
+              instancePath: instancePath + '/spec/sharedVpc',
+              schemaPath: '#/properties/spec/properties/sharedVpc/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err239];
+            } else {
+              vErrors.push(err239);
+            }
+            errors++;
+          }
+        }
+        if (data3.allowFrom !== undefined) {
+          const data97 = data3.allowFrom;
+          if (Array.isArray(data97)) {
+            if (data97.length > 16) {
+              const err240 = {
+                instancePath: instancePath + '/spec/allowFrom',
+                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err240];
+              } else {
+                vErrors.push(err240);
+              }
+              errors++;
+            }
+            const len16 = data97.length;
+            for (let i17 = 0; i17 < len16; i17++) {
+              const data98 = data97[i17];
+              if (data98 && typeof data98 == 'object' && !Array.isArray(data98)) {
+                for (const key30 in data98) {
+                  if (!(key30 === 'subnet' || key30 === 'cidr' || key30 === 'ports')) {
+                    const err241 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i17,
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key30 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err241];
+                    } else {
+                      vErrors.push(err241);
+                    }
+                    errors++;
+                  }
+                }
+                if (data98.subnet !== undefined) {
+                  const data99 = data98.subnet;
+                  if (typeof data99 === 'string') {
+                    if (data99.length > 63) {
+                      const err242 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/subnet',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err242];
+                      } else {
+                        vErrors.push(err242);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err243 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i17 + '/subnet',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err243];
+                    } else {
+                      vErrors.push(err243);
+                    }
+                    errors++;
+                  }
+                }
+                if (data98.cidr !== undefined) {
+                  const data100 = data98.cidr;
+                  if (typeof data100 === 'string') {
+                    if (data100.length > 64) {
+                      const err244 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/cidr',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 64 },
+                        message: 'must NOT have more than 64 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err244];
+                      } else {
+                        vErrors.push(err244);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err245 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i17 + '/cidr',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err245];
+                    } else {
+                      vErrors.push(err245);
+                    }
+                    errors++;
+                  }
+                }
+                if (data98.ports !== undefined) {
+                  const data101 = data98.ports;
+                  if (Array.isArray(data101)) {
+                    if (data101.length > 16) {
+                      const err246 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err246];
+                      } else {
+                        vErrors.push(err246);
+                      }
+                      errors++;
+                    }
+                    if (data101.length < 1) {
+                      const err247 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/minItems',
+                        keyword: 'minItems',
+                        params: { limit: 1 },
+                        message: 'must NOT have fewer than 1 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err247];
+                      } else {
+                        vErrors.push(err247);
+                      }
+                      errors++;
+                    }
+                    const len17 = data101.length;
+                    for (let i18 = 0; i18 < len17; i18++) {
+                      const data102 = data101[i18];
+                      if (data102 && typeof data102 == 'object' && !Array.isArray(data102)) {
+                        if (data102.protocol === undefined) {
+                          const err248 = {
+                            instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18,
+                            schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'protocol' },
+                            message: "must have required property '" + 'protocol' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err248];
+                          } else {
+                            vErrors.push(err248);
+                          }
+                          errors++;
+                        }
+                        for (const key31 in data102) {
+                          if (!(key31 === 'protocol' || key31 === 'port' || key31 === 'endPort')) {
+                            const err249 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18,
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key31 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err249];
+                            } else {
+                              vErrors.push(err249);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data102.protocol !== undefined) {
+                          const data103 = data102.protocol;
+                          if (typeof data103 !== 'string') {
+                            const err250 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/protocol',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err250];
+                            } else {
+                              vErrors.push(err250);
+                            }
+                            errors++;
+                          }
+                          if (!(data103 === 'TCP' || data103 === 'UDP' || data103 === 'SCTP')) {
+                            const err251 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/protocol',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema15.properties.spec.properties.allowFrom.items.properties.ports.items.properties
+                                    .protocol.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err251];
+                            } else {
+                              vErrors.push(err251);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data102.port !== undefined) {
+                          const data104 = data102.port;
+                          if (!(typeof data104 == 'number' && !(data104 % 1) && !isNaN(data104) && isFinite(data104))) {
+                            const err252 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/port',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/type',
+                              keyword: 'type',
+                              params: { type: 'integer' },
+                              message: 'must be integer',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err252];
+                            } else {
+                              vErrors.push(err252);
+                            }
+                            errors++;
+                          }
+                          if (typeof data104 == 'number' && isFinite(data104)) {
+                            if (data104 > 65535 || isNaN(data104)) {
+                              const err253 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/port',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/maximum',
+                                keyword: 'maximum',
+                                params: { comparison: '<=', limit: 65535 },
+                                message: 'must be <= 65535',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err253];
+                              } else {
+                                vErrors.push(err253);
+                              }
+                              errors++;
+                            }
+                            if (data104 < 1 || isNaN(data104)) {
+                              const err254 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/port',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/minimum',
+                                keyword: 'minimum',
+                                params: { comparison: '>=', limit: 1 },
+                                message: 'must be >= 1',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err254];
+                              } else {
+                                vErrors.push(err254);
+                              }
+                              errors++;
+                            }
+                          }
+                        }
+                        if (data102.endPort !== undefined) {
+                          const data105 = data102.endPort;
+                          if (!(typeof data105 == 'number' && !(data105 % 1) && !isNaN(data105) && isFinite(data105))) {
+                            const err255 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/endPort',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/type',
+                              keyword: 'type',
+                              params: { type: 'integer' },
+                              message: 'must be integer',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err255];
+                            } else {
+                              vErrors.push(err255);
+                            }
+                            errors++;
+                          }
+                          if (typeof data105 == 'number' && isFinite(data105)) {
+                            if (data105 > 65535 || isNaN(data105)) {
+                              const err256 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/endPort',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/maximum',
+                                keyword: 'maximum',
+                                params: { comparison: '<=', limit: 65535 },
+                                message: 'must be <= 65535',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err256];
+                              } else {
+                                vErrors.push(err256);
+                              }
+                              errors++;
+                            }
+                            if (data105 < 1 || isNaN(data105)) {
+                              const err257 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/endPort',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/minimum',
+                                keyword: 'minimum',
+                                params: { comparison: '>=', limit: 1 },
+                                message: 'must be >= 1',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err257];
+                              } else {
+                                vErrors.push(err257);
+                              }
+                              errors++;
+                            }
+                          }
+                        }
+                      } else {
+                        const err258 = {
+                          instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18,
+                          schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err258];
+                        } else {
+                          vErrors.push(err258);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err259 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports',
                       schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/type',
                       keyword: 'type',
                       params: { type: 'array' },
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err196];
+                      vErrors = [err259];
                     } else {
-                      vErrors.push(err196);
+                      vErrors.push(err259);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err197 = {
-                  instancePath: instancePath + '/spec/allowFrom/' + i11,
+                const err260 = {
+                  instancePath: instancePath + '/spec/allowFrom/' + i17,
                   schemaPath: '#/properties/spec/properties/allowFrom/items/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err197];
+                  vErrors = [err260];
                 } else {
-                  vErrors.push(err197);
+                  vErrors.push(err260);
                 }
                 errors++;
               }
             }
           } else {
-            const err198 = {
+            const err261 = {
               instancePath: instancePath + '/spec/allowFrom',
               schemaPath: '#/properties/spec/properties/allowFrom/type',
               keyword: 'type',
@@ -14512,17 +17577,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err198];
+              vErrors = [err261];
             } else {
-              vErrors.push(err198);
+              vErrors.push(err261);
             }
             errors++;
           }
         }
         if (data3.interfaces !== undefined) {
-          const data80 = data3.interfaces;
-          if (typeof data80 !== 'string') {
-            const err199 = {
+          const data106 = data3.interfaces;
+          if (typeof data106 !== 'string') {
+            const err262 = {
               instancePath: instancePath + '/spec/interfaces',
               schemaPath: '#/properties/spec/properties/interfaces/type',
               keyword: 'type',
@@ -14530,14 +17595,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be string',
             };
             if (vErrors === null) {
-              vErrors = [err199];
+              vErrors = [err262];
             } else {
-              vErrors.push(err199);
+              vErrors.push(err262);
             }
             errors++;
           }
-          if (!(data80 === 'All' || data80 === 'Additional')) {
-            const err200 = {
+          if (!(data106 === 'All' || data106 === 'Additional')) {
+            const err263 = {
               instancePath: instancePath + '/spec/interfaces',
               schemaPath: '#/properties/spec/properties/interfaces/enum',
               keyword: 'enum',
@@ -14545,36 +17610,36 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be equal to one of the allowed values',
             };
             if (vErrors === null) {
-              vErrors = [err200];
+              vErrors = [err263];
             } else {
-              vErrors.push(err200);
+              vErrors.push(err263);
             }
             errors++;
           }
         }
         if (data3.grants !== undefined) {
-          const data81 = data3.grants;
-          if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
-            for (const key23 in data81) {
-              if (!(key23 === 'nodeEgress' || key23 === 'exposedServices' || key23 === 'sharedServices')) {
-                const err201 = {
+          const data107 = data3.grants;
+          if (data107 && typeof data107 == 'object' && !Array.isArray(data107)) {
+            for (const key32 in data107) {
+              if (!(key32 === 'nodeEgress' || key32 === 'exposedServices' || key32 === 'sharedServices')) {
+                const err264 = {
                   instancePath: instancePath + '/spec/grants',
                   schemaPath: '#/properties/spec/properties/grants/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key23 },
+                  params: { additionalProperty: key32 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err201];
+                  vErrors = [err264];
                 } else {
-                  vErrors.push(err201);
+                  vErrors.push(err264);
                 }
                 errors++;
               }
             }
-            if (data81.nodeEgress !== undefined) {
-              if (typeof data81.nodeEgress !== 'boolean') {
-                const err202 = {
+            if (data107.nodeEgress !== undefined) {
+              if (typeof data107.nodeEgress !== 'boolean') {
+                const err265 = {
                   instancePath: instancePath + '/spec/grants/nodeEgress',
                   schemaPath: '#/properties/spec/properties/grants/properties/nodeEgress/type',
                   keyword: 'type',
@@ -14582,16 +17647,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be boolean',
                 };
                 if (vErrors === null) {
-                  vErrors = [err202];
+                  vErrors = [err265];
                 } else {
-                  vErrors.push(err202);
+                  vErrors.push(err265);
                 }
                 errors++;
               }
             }
-            if (data81.exposedServices !== undefined) {
-              if (typeof data81.exposedServices !== 'boolean') {
-                const err203 = {
+            if (data107.exposedServices !== undefined) {
+              if (typeof data107.exposedServices !== 'boolean') {
+                const err266 = {
                   instancePath: instancePath + '/spec/grants/exposedServices',
                   schemaPath: '#/properties/spec/properties/grants/properties/exposedServices/type',
                   keyword: 'type',
@@ -14599,18 +17664,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be boolean',
                 };
                 if (vErrors === null) {
-                  vErrors = [err203];
+                  vErrors = [err266];
                 } else {
-                  vErrors.push(err203);
+                  vErrors.push(err266);
                 }
                 errors++;
               }
             }
-            if (data81.sharedServices !== undefined) {
-              const data84 = data81.sharedServices;
-              if (data84 && typeof data84 == 'object' && !Array.isArray(data84)) {
-                if (data84.namespaceSelector === undefined) {
-                  const err204 = {
+            if (data107.sharedServices !== undefined) {
+              const data110 = data107.sharedServices;
+              if (data110 && typeof data110 == 'object' && !Array.isArray(data110)) {
+                if (data110.namespaceSelector === undefined) {
+                  const err267 = {
                     instancePath: instancePath + '/spec/grants/sharedServices',
                     schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/required',
                     keyword: 'required',
@@ -14618,55 +17683,55 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'namespaceSelector' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err204];
+                    vErrors = [err267];
                   } else {
-                    vErrors.push(err204);
+                    vErrors.push(err267);
                   }
                   errors++;
                 }
-                for (const key24 in data84) {
-                  if (!(key24 === 'namespaceSelector')) {
-                    const err205 = {
+                for (const key33 in data110) {
+                  if (!(key33 === 'namespaceSelector')) {
+                    const err268 = {
                       instancePath: instancePath + '/spec/grants/sharedServices',
                       schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key24 },
+                      params: { additionalProperty: key33 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err205];
+                      vErrors = [err268];
                     } else {
-                      vErrors.push(err205);
+                      vErrors.push(err268);
                     }
                     errors++;
                   }
                 }
-                if (data84.namespaceSelector !== undefined) {
-                  const data85 = data84.namespaceSelector;
-                  if (data85 && typeof data85 == 'object' && !Array.isArray(data85)) {
-                    for (const key25 in data85) {
-                      if (!(key25 === 'matchLabels' || key25 === 'matchExpressions')) {
-                        const err206 = {
+                if (data110.namespaceSelector !== undefined) {
+                  const data111 = data110.namespaceSelector;
+                  if (data111 && typeof data111 == 'object' && !Array.isArray(data111)) {
+                    for (const key34 in data111) {
+                      if (!(key34 === 'matchLabels' || key34 === 'matchExpressions')) {
+                        const err269 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key25 },
+                          params: { additionalProperty: key34 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err206];
+                          vErrors = [err269];
                         } else {
-                          vErrors.push(err206);
+                          vErrors.push(err269);
                         }
                         errors++;
                       }
                     }
-                    if (data85.matchLabels !== undefined) {
-                      const data86 = data85.matchLabels;
-                      if (data86 && typeof data86 == 'object' && !Array.isArray(data86)) {
-                        if (Object.keys(data86).length > 32) {
-                          const err207 = {
+                    if (data111.matchLabels !== undefined) {
+                      const data112 = data111.matchLabels;
+                      if (data112 && typeof data112 == 'object' && !Array.isArray(data112)) {
+                        if (Object.keys(data112).length > 32) {
+                          const err270 = {
                             instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/maxProperties',
@@ -14675,21 +17740,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err207];
+                            vErrors = [err270];
                           } else {
-                            vErrors.push(err207);
+                            vErrors.push(err270);
                           }
                           errors++;
                         }
-                        for (const key26 in data86) {
-                          const data87 = data86[key26];
-                          if (typeof data87 === 'string') {
-                            if (data87.length > 63) {
-                              const err208 = {
+                        for (const key35 in data112) {
+                          const data113 = data112[key35];
+                          if (typeof data113 === 'string') {
+                            if (data113.length > 63) {
+                              const err271 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
-                                  key26.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                  key35.replace(/~/g, '~0').replace(/\//g, '~1'),
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
                                 keyword: 'maxLength',
@@ -14697,18 +17762,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err208];
+                                vErrors = [err271];
                               } else {
-                                vErrors.push(err208);
+                                vErrors.push(err271);
                               }
                               errors++;
                             }
                           } else {
-                            const err209 = {
+                            const err272 = {
                               instancePath:
                                 instancePath +
                                 '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
-                                key26.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                key35.replace(/~/g, '~0').replace(/\//g, '~1'),
                               schemaPath:
                                 '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
                               keyword: 'type',
@@ -14716,15 +17781,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err209];
+                              vErrors = [err272];
                             } else {
-                              vErrors.push(err209);
+                              vErrors.push(err272);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err210 = {
+                        const err273 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/type',
@@ -14733,18 +17798,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err210];
+                          vErrors = [err273];
                         } else {
-                          vErrors.push(err210);
+                          vErrors.push(err273);
                         }
                         errors++;
                       }
                     }
-                    if (data85.matchExpressions !== undefined) {
-                      const data88 = data85.matchExpressions;
-                      if (Array.isArray(data88)) {
-                        if (data88.length > 16) {
-                          const err211 = {
+                    if (data111.matchExpressions !== undefined) {
+                      const data114 = data111.matchExpressions;
+                      if (Array.isArray(data114)) {
+                        if (data114.length > 16) {
+                          const err274 = {
                             instancePath:
                               instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
                             schemaPath:
@@ -14754,22 +17819,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err211];
+                            vErrors = [err274];
                           } else {
-                            vErrors.push(err211);
+                            vErrors.push(err274);
                           }
                           errors++;
                         }
-                        const len12 = data88.length;
-                        for (let i13 = 0; i13 < len12; i13++) {
-                          const data89 = data88[i13];
-                          if (data89 && typeof data89 == 'object' && !Array.isArray(data89)) {
-                            if (data89.key === undefined) {
-                              const err212 = {
+                        const len18 = data114.length;
+                        for (let i19 = 0; i19 < len18; i19++) {
+                          const data115 = data114[i19];
+                          if (data115 && typeof data115 == 'object' && !Array.isArray(data115)) {
+                            if (data115.key === undefined) {
+                              const err275 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                  i13,
+                                  i19,
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -14777,18 +17842,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err212];
+                                vErrors = [err275];
                               } else {
-                                vErrors.push(err212);
+                                vErrors.push(err275);
                               }
                               errors++;
                             }
-                            if (data89.operator === undefined) {
-                              const err213 = {
+                            if (data115.operator === undefined) {
+                              const err276 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                  i13,
+                                  i19,
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -14796,42 +17861,42 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err213];
+                                vErrors = [err276];
                               } else {
-                                vErrors.push(err213);
+                                vErrors.push(err276);
                               }
                               errors++;
                             }
-                            for (const key27 in data89) {
-                              if (!(key27 === 'key' || key27 === 'operator' || key27 === 'values')) {
-                                const err214 = {
+                            for (const key36 in data115) {
+                              if (!(key36 === 'key' || key36 === 'operator' || key36 === 'values')) {
+                                const err277 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i13,
+                                    i19,
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
-                                  params: { additionalProperty: key27 },
+                                  params: { additionalProperty: key36 },
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err214];
+                                  vErrors = [err277];
                                 } else {
-                                  vErrors.push(err214);
+                                  vErrors.push(err277);
                                 }
                                 errors++;
                               }
                             }
-                            if (data89.key !== undefined) {
-                              const data90 = data89.key;
-                              if (typeof data90 === 'string') {
-                                if (data90.length > 317) {
-                                  const err215 = {
+                            if (data115.key !== undefined) {
+                              const data116 = data115.key;
+                              if (typeof data116 === 'string') {
+                                if (data116.length > 317) {
+                                  const err278 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                      i13 +
+                                      i19 +
                                       '/key',
                                     schemaPath:
                                       '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -14840,18 +17905,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err215];
+                                    vErrors = [err278];
                                   } else {
-                                    vErrors.push(err215);
+                                    vErrors.push(err278);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err216 = {
+                                const err279 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i13 +
+                                    i19 +
                                     '/key',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
@@ -14860,21 +17925,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err216];
+                                  vErrors = [err279];
                                 } else {
-                                  vErrors.push(err216);
+                                  vErrors.push(err279);
                                 }
                                 errors++;
                               }
                             }
-                            if (data89.operator !== undefined) {
-                              const data91 = data89.operator;
-                              if (typeof data91 !== 'string') {
-                                const err217 = {
+                            if (data115.operator !== undefined) {
+                              const data117 = data115.operator;
+                              if (typeof data117 !== 'string') {
+                                const err280 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i13 +
+                                    i19 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
@@ -14883,25 +17948,25 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err217];
+                                  vErrors = [err280];
                                 } else {
-                                  vErrors.push(err217);
+                                  vErrors.push(err280);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data91 === 'In' ||
-                                  data91 === 'NotIn' ||
-                                  data91 === 'Exists' ||
-                                  data91 === 'DoesNotExist'
+                                  data117 === 'In' ||
+                                  data117 === 'NotIn' ||
+                                  data117 === 'Exists' ||
+                                  data117 === 'DoesNotExist'
                                 )
                               ) {
-                                const err218 = {
+                                const err281 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i13 +
+                                    i19 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -14914,22 +17979,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err218];
+                                  vErrors = [err281];
                                 } else {
-                                  vErrors.push(err218);
+                                  vErrors.push(err281);
                                 }
                                 errors++;
                               }
                             }
-                            if (data89.values !== undefined) {
-                              const data92 = data89.values;
-                              if (Array.isArray(data92)) {
-                                if (data92.length > 32) {
-                                  const err219 = {
+                            if (data115.values !== undefined) {
+                              const data118 = data115.values;
+                              if (Array.isArray(data118)) {
+                                if (data118.length > 32) {
+                                  const err282 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                      i13 +
+                                      i19 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -14938,24 +18003,24 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err219];
+                                    vErrors = [err282];
                                   } else {
-                                    vErrors.push(err219);
+                                    vErrors.push(err282);
                                   }
                                   errors++;
                                 }
-                                const len13 = data92.length;
-                                for (let i14 = 0; i14 < len13; i14++) {
-                                  const data93 = data92[i14];
-                                  if (typeof data93 === 'string') {
-                                    if (data93.length > 63) {
-                                      const err220 = {
+                                const len19 = data118.length;
+                                for (let i20 = 0; i20 < len19; i20++) {
+                                  const data119 = data118[i20];
+                                  if (typeof data119 === 'string') {
+                                    if (data119.length > 63) {
+                                      const err283 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                          i13 +
+                                          i19 +
                                           '/values/' +
-                                          i14,
+                                          i20,
                                         schemaPath:
                                           '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -14963,20 +18028,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err220];
+                                        vErrors = [err283];
                                       } else {
-                                        vErrors.push(err220);
+                                        vErrors.push(err283);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err221 = {
+                                    const err284 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                        i13 +
+                                        i19 +
                                         '/values/' +
-                                        i14,
+                                        i20,
                                       schemaPath:
                                         '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -14984,19 +18049,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err221];
+                                      vErrors = [err284];
                                     } else {
-                                      vErrors.push(err221);
+                                      vErrors.push(err284);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err222 = {
+                                const err285 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i13 +
+                                    i19 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
@@ -15005,17 +18070,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err222];
+                                  vErrors = [err285];
                                 } else {
-                                  vErrors.push(err222);
+                                  vErrors.push(err285);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err223 = {
+                            const err286 = {
                               instancePath:
-                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i13,
+                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i19,
                               schemaPath:
                                 '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -15023,15 +18088,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err223];
+                              vErrors = [err286];
                             } else {
-                              vErrors.push(err223);
+                              vErrors.push(err286);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err224 = {
+                        const err287 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/type',
@@ -15040,15 +18105,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err224];
+                          vErrors = [err287];
                         } else {
-                          vErrors.push(err224);
+                          vErrors.push(err287);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err225 = {
+                    const err288 = {
                       instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/type',
@@ -15057,15 +18122,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err225];
+                      vErrors = [err288];
                     } else {
-                      vErrors.push(err225);
+                      vErrors.push(err288);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err226 = {
+                const err289 = {
                   instancePath: instancePath + '/spec/grants/sharedServices',
                   schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/type',
                   keyword: 'type',
@@ -15073,15 +18138,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err226];
+                  vErrors = [err289];
                 } else {
-                  vErrors.push(err226);
+                  vErrors.push(err289);
                 }
                 errors++;
               }
             }
           } else {
-            const err227 = {
+            const err290 = {
               instancePath: instancePath + '/spec/grants',
               schemaPath: '#/properties/spec/properties/grants/type',
               keyword: 'type',
@@ -15089,15 +18154,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err227];
+              vErrors = [err290];
             } else {
-              vErrors.push(err227);
+              vErrors.push(err290);
             }
             errors++;
           }
         }
       } else {
-        const err228 = {
+        const err291 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -15105,17 +18170,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err228];
+          vErrors = [err291];
         } else {
-          vErrors.push(err228);
+          vErrors.push(err291);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data94 = data.status;
-      if (!(data94 && typeof data94 == 'object' && !Array.isArray(data94))) {
-        const err229 = {
+      const data120 = data.status;
+      if (!(data120 && typeof data120 == 'object' && !Array.isArray(data120))) {
+        const err292 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -15123,15 +18188,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err229];
+          vErrors = [err292];
         } else {
-          vErrors.push(err229);
+          vErrors.push(err292);
         }
         errors++;
       }
     }
   } else {
-    const err230 = {
+    const err293 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -15139,9 +18204,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err230];
+      vErrors = [err293];
     } else {
-      vErrors.push(err230);
+      vErrors.push(err293);
     }
     errors++;
   }

@@ -3,7 +3,7 @@
  * the store as long as one of them exists. A pod looks up its sets; a policy refers to sets and never lists pods.
  */
 import { createHash } from 'node:crypto';
-import type { LabelSelector, SecurityGroupSpec } from '../../api/index.ts';
+import type { LabelSelector, PlatformClient, SecurityGroupSpec } from '../../api/index.ts';
 import type { PolicyPeer, Protocol } from '../kubernetes/kubernetes.ts';
 import type { NetworkPolicyFacts } from '../kubernetes/network-policy-facts.ts';
 import type { Meta } from '../meta.ts';
@@ -37,7 +37,7 @@ export interface PodSetFacts {
 /** Records that policies name a set which selects namespaces. */
 export interface PodSetUseFacts {
   readonly set: string;
-  /** The namespace of the policies; empty for ClusterNetworkPolicies. */
+  /** The namespace of the policies; empty for ClusterNetworkPolicies and for `platformAccess`. */
   readonly namespace: string;
 }
 
@@ -120,3 +120,9 @@ export function peerSet(
 /** The pods that a peer of a ClusterNetworkPolicy means; `undefined` when it means addresses. */
 export const clusterPeerSet = (peer: ClusterPolicyPeer): PodSetFacts | undefined =>
   'pods' in peer ? peer.pods : undefined;
+
+/** The pods that an entry of `platformAccess.clients` selects. */
+export const platformClientSet = ({ namespaceSelector, podSelector = {} }: PlatformClient): PodSetFacts => ({
+  namespaceSelector,
+  podSelector,
+});

@@ -6,7 +6,7 @@
 import { defaultName } from '../../api/index.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { gatewaysOfVpc, subnetsOfVpc } from '../../model/indexes.ts';
+import { gatewaysOfVpc, subnetsOfVpc, vpcsWithPlatformAccess } from '../../model/indexes.ts';
 import { incumbency } from '../../model/precedence.ts';
 import { hasFeature, otherPluginCidrs } from '../../model/role.ts';
 import { routedSubnets } from '../../model/routed.ts';
@@ -126,6 +126,26 @@ function peerClaims(world: World<Inputs>, vpc: string): readonly HeldClaim[] {
   });
 }
 
+/** The ranges of a Vpc that the platform's clients reach. They are unique in the whole cluster. */
+const platformClaims: Derivation<Inputs, readonly HeldClaim[]> = {
+  name: 'platformClaims',
+  compute(world, vpc) {
+    const holder = `Vpc ${vpc}, whose platformAccess needs unique ranges`;
+    return throughVpc(
+      vpc,
+      claimsOf('platform', world.get('Vpc', vpc)?.platformCidrs ?? [], holder, 'remove that platformAccess'),
+    );
+  },
+};
+
+/** The ranges to which a Vpc with platform access replies. */
+function platformClientClaims(world: World<Inputs>, vpc: string): readonly HeldClaim[] {
+  if (!world.get('Vpc', vpc)?.spec.platformAccess) return [];
+  const cidrs = world.derive(heldInRouter, defaultName, 'overlay').map(({ text }) => text);
+  const holder = `the default Vpc, whose pods reach Vpc ${vpc} through platformAccess`;
+  return throughVpc(vpc, claimsOf('platform', cidrs, holder, 'remove that platformAccess'));
+}
+
 /** What is held in the router of a Vpc, for one use. */
 export const heldInRouter: Derivation<Inputs, readonly HeldClaim[], [vpc: string, use: Use]> = {
   name: 'heldInRouter',
@@ -153,6 +173,8 @@ export const heldInRouter: Derivation<Inputs, readonly HeldClaim[], [vpc: string
       case 'Services':
       case 'node':
         return joinCidrs() ? reachedThroughNodes(world, name, use) : [];
+      case 'platform':
+        return name === defaultName ? world.derive(heldOnNodes, use) : platformClientClaims(world, name);
       case 'pool':
         return [];
     }
@@ -164,6 +186,8 @@ export const heldOnNodes: Derivation<Inputs, readonly HeldClaim[], [use: Use]> =
   name: 'heldOnNodes',
   compute(world, use) {
     if (use === 'Services' || use === 'node') return installationClaims(world, use, first);
+    if (use === 'platform')
+      return world.list(vpcsWithPlatformAccess, '').flatMap((name) => world.derive(platformClaims, name));
     if (use === 'pool')
       return world.all('LoadBalancerIPPool').flatMap((name) => {
         const texts = heldByPool(world.get('LoadBalancerIPPool', name)!);

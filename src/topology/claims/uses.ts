@@ -16,6 +16,8 @@ export const kindOf = {
   peer: 'VpcPeering',
   /** It sends packets for a peer's pods on a physical network there, and no others. */
   'physical peer': 'VpcPeering',
+  /** Platform access routes it: a tenant's range in the default Vpc, or a range of the default Vpc in the tenant's. */
+  platform: 'PlatformLink',
   /** The nodes serve addresses of Services in it. */
   pool: 'LoadBalancerIPPool',
   Services: 'NetworkConfig',
@@ -54,6 +56,7 @@ const exclusions: Readonly<Record<Table, { readonly [use in Use]?: readonly Use[
     join: ['gateway', 'peer', 'physical peer'],
     // Several Gateways may share a network, also with pods of a peer.
     peer: ['gateway', 'Services', 'node'],
+    platform: ['overlay', 'physical', 'gateway', 'peer', 'physical peer'],
   },
   nodes: {
     overlay: ['overlay', 'physical', 'join', 'pool', 'Services', 'node'],
@@ -61,6 +64,7 @@ const exclusions: Readonly<Record<Table, { readonly [use in Use]?: readonly Use[
     physical: ['physical', 'join', 'pool', 'Services'],
     join: ['pool', 'Services', 'node'],
     pool: ['Services', 'node'],
+    platform: ['join', 'pool', 'Services', 'node'],
   },
 };
 

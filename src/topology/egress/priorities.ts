@@ -5,7 +5,7 @@ export const policyRoutePlaces = 15;
 const firstPolicyRoute = 17_752;
 
 /**
- * The first place of one of a Vpc's `policyRoutes` in the Vpc's router. They go before everything else: 17752 to 32766.
+ * The first place of one of a Vpc's `policyRoutes` in the Vpc's router. They go before everything but platform access: 17752 to 32766.
  *
  * @param priority of the route, 0 to 1000; the smaller wins
  */
@@ -14,10 +14,14 @@ export const policyRoutePriority = (priority: number): number =>
 
 /** The `priority` of the policy route that has a place in a Vpc's router; `undefined` for a place of others. */
 export const policyRouteAt = (place: number): number | undefined =>
-  place < firstPolicyRoute ? undefined : 1000 - Math.floor((place - firstPolicyRoute) / policyRoutePlaces);
+  place < firstPolicyRoute || place === routerPriority.platform
+    ? undefined
+    : 1000 - Math.floor((place - firstPolicyRoute) / policyRoutePlaces);
 
-/** `Logical_Router_Policy.priority` in a Vpc's router, after its policyRoutes. */
+/** `Logical_Router_Policy.priority` in a Vpc's router. All but the first come after its policyRoutes. */
 export const routerPriority = {
+  /** Requests and replies of `platformAccess`, which no route may lead to another host. */
+  platform: 32_767,
   /** Addresses of Services that no load balancer of the Vpc took: a node would only send them back. */
   unserved: 17_500,
   /** Replies to the clients that the pod's node has forwarded without SNAT. */
@@ -49,6 +53,9 @@ export const routerPriority = {
   /** Everything else. */
   drop: 1,
 } as const;
+
+/** `Logical_Router_Policy.priority` in a platform router, and in the chains for platform access of a Vpc's router. */
+export const platformPriority = { requests: 4, replies: 3, rest: 2 } as const;
 
 /** How many Egresses of one priority have a place of their own. */
 const EGRESS_SLOTS = 3;

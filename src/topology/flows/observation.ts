@@ -1,10 +1,12 @@
 /** Where connections are observed: in the Vpcs that somebody watches, or in all while the NetworkConfig keeps a history. */
+
 import { type InspectionFlows, type NodeFlowsSpec, systemNamespace } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';
 import { vpcsOfNamespace } from '../addressing/shares.ts';
 import { peersOf } from '../peerings/peerings.ts';
+import { platformSides } from '../platform-access/reach.ts';
 
 /** Minutes for which the controller keeps flows; 0 without a history. */
 export const historyMinutes = (world: World<Inputs>): number => configOf(world)?.spec.flowHistoryMinutes ?? 0;
@@ -36,13 +38,14 @@ export const isObserving: Derivation<Inputs, boolean> = {
     (world.derive(watched, '').length > 0 && configOf(world) !== undefined) || historyMinutes(world) > 0,
 };
 
-/** Whether the connections in a Vpc are. The other end of a watched pod's connection may be in a peered Vpc. */
+/** Whether the connections in a Vpc are. The other end of a watched pod's connection may be in a peered Vpc, or across platform access. */
 export const isObserved: Derivation<Inputs, boolean> = {
   name: 'isObserved',
   compute(world, name) {
     if (!world.derive(isObserving, '')) return false;
     if (historyMinutes(world) > 0) return true;
-    const near = [name, ...world.derive(peersOf, name).map(({ vpc }) => vpc)];
+    const platform = (['ingress', 'egress'] as const).flatMap((way) => platformSides(world, name, way, undefined));
+    const near = [name, ...[...world.derive(peersOf, name), ...platform].map(({ vpc }) => vpc)];
     return world.derive(watched, '').some(({ namespace, vpc }) => {
       if (namespace !== undefined) return world.derive(vpcsOfNamespace, namespace).some((each) => near.includes(each));
       return vpc === undefined || near.includes(vpc);

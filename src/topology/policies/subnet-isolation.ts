@@ -1,4 +1,5 @@
 /** Who may open connections into a Subnet with `isolation.mode: Private`, and on which ports. */
+
 import type { PortRange } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Address, parseAddress } from '../../net/address.ts';
@@ -9,6 +10,7 @@ import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
 import { serviceLinkRanges } from '../addressing/service-links.ts';
 import { subnetNetwork } from '../addressing/subnets.ts';
 import { peersOf } from '../peerings/peerings.ts';
+import { platformSides } from '../platform-access/reach.ts';
 
 /** A range of clients that a Private Subnet admits. */
 export interface AllowedSource {
@@ -75,11 +77,12 @@ export function closedPorts(wanted: PortRange, open: OpenPorts): readonly PortRa
   return next <= last ? [...closed, { protocol, port: next, endPort: last }] : closed;
 }
 
-/** The ranges of a Subnet, as far as a Vpc reaches them: all of its own, and what a VpcPeering offers of another Vpc's. */
+/** The ranges of a Subnet, as far as a Vpc reaches them: all of its own, and what a VpcPeering or platform access connects of another Vpc's. */
 function rangesOf(world: World<Inputs>, subnet: string, vpc: string): readonly Cidr[] {
   const other = world.derive(subnetNetwork, subnet);
   const ranges = other?.families.map(({ cidr }) => cidr) ?? [];
   if (other?.vpc === vpc) return ranges;
-  const reached = world.derive(peersOf, vpc).flatMap((side) => (side.vpc === other?.vpc ? side.reached : []));
+  const sides = [...world.derive(peersOf, vpc), ...platformSides(world, vpc, 'ingress', undefined)];
+  const reached = sides.flatMap((side) => (side.vpc === other?.vpc ? side.reached : []));
   return reached.filter((each) => ranges.some((range) => overlaps(each, range)));
 }

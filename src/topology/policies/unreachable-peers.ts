@@ -1,10 +1,12 @@
 /** Ingress rules that name a SecurityGroup whose members no packet can come from, because no VpcPeering connects the Vpcs. */
+
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { groupNamed, podSetKey } from '../../model/policies/pod-sets.ts';
 import type { World } from '../../store/store.ts';
 import { sharesServices } from '../addressing/service-links.ts';
 import { peersOf } from '../peerings/peerings.ts';
+import { hasPlatformAccess } from '../platform-access/ranges.ts';
 import { vpcsOfSet } from './pod-set-members.ts';
 
 /** What to say about the first such rule of a group. It names no Vpc, because the other group may be another tenant's. */
@@ -17,7 +19,7 @@ export function unreachablePeerMessage(
   const reaches = (client: string, server: string): boolean =>
     client === server ||
     world.derive(peersOf, server).some(({ vpc }) => vpc === client) ||
-    (client === defaultName && world.derive(sharesServices, server));
+    (client === defaultName && (world.derive(sharesServices, server) || world.derive(hasPlatformAccess, server)));
   for (const { name, peers = [] } of spec.ingress ?? [])
     for (const { group, namespace = meta.namespace } of peers) {
       if (group === undefined || namespace === meta.namespace) continue;

@@ -63,7 +63,13 @@ export const expansionOf: Derivation<Inputs, readonly ClaimPart[]> = {
     const staticRoutes = granted.routes?.map((route) => ({ ...route, forwarding: true }));
     return [
       ...(offer.sharedVpc === undefined
-        ? [part('Vpc', name, { ...offer.vpc, ...servicesOf(setting), ...(staticRoutes && { staticRoutes }) })]
+        ? [
+            part('Vpc', name, {
+              ...vpcSettings(setting),
+              ...servicesOf(setting),
+              ...(staticRoutes && { staticRoutes }),
+            }),
+          ]
         : []),
       ...(gateway ? [part('Gateway', name, { ...gateway, vpc: name })] : []),
       ...subnetEntries(granted, offer).map((entry) =>
@@ -87,6 +93,17 @@ function servicesOf({
     ...(clients &&
       sharedServices && { sharedServices: sharedServices.map((name) => ({ namespace, name, ...clients })) }),
   };
+}
+
+/** The class's settings. Platform access leaves out the ranges that the team chose, or a team could attract the platform's traffic for other hosts. */
+function vpcSettings({ meta, granted, offer }: Setting): VpcSpec {
+  const { platformAccess, ...settings } = offer.vpc ?? {};
+  const subnets = granted.ranges
+    .filter(({ cidrs }) => cidrs.every((own) => offer.ranges.some(({ cidr }) => isWithin(own, cidr))))
+    .map(({ name }) => partName(meta, name));
+  return platformAccess && subnets.length > 0
+    ? { ...settings, platformAccess: { ...platformAccess, subnets } }
+    : settings;
 }
 
 function peeringOf(one: Meta, other: Meta): ClaimPart {

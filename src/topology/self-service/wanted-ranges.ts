@@ -89,7 +89,7 @@ export function forbiddenRange(
       `VpcClass ${meta.name} permits own ranges only in ${spec.ownRanges.join(', ')}. Choose one there, or remove cidrs.`,
     );
   const outside = spec.gateway && world.get('Subnet', spec.gateway.external.subnet ?? '')?.spec.cidrs;
-  const routed = (['overlay', 'physical'] as const)
+  const routed = (['overlay', 'physical', 'platform'] as const)
     .flatMap((use) => world.derive(heldOnNodes, use))
     .map(({ range }) => range);
   const reserved = [

@@ -62,6 +62,65 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
         keys: ['namespace', 'name'],
       },
+      platformAccess: {
+        type: 'object',
+        properties: {
+          clients: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                namespaceSelector: {
+                  type: 'object',
+                  properties: {
+                    matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                    matchExpressions: {
+                      type: 'array',
+                      items: {
+                        type: 'object',
+                        properties: {
+                          key: { type: 'string' },
+                          operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                          values: { type: 'array', items: { type: 'string' } },
+                        },
+                      },
+                    },
+                  },
+                },
+                podSelector: {
+                  type: 'object',
+                  properties: {
+                    matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                    matchExpressions: {
+                      type: 'array',
+                      items: {
+                        type: 'object',
+                        properties: {
+                          key: { type: 'string' },
+                          operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                          values: { type: 'array', items: { type: 'string' } },
+                        },
+                      },
+                    },
+                  },
+                },
+                ports: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                      port: { type: 'integer' },
+                      endPort: { type: 'integer' },
+                    },
+                  },
+                },
+              },
+            },
+          },
+          subnets: { type: 'array', items: { type: 'string' }, keys: [] },
+        },
+      },
       multicast: { type: 'string', enum: ['Flooded', 'Joined'] },
       exposedServices: {
         type: 'array',
@@ -374,6 +433,64 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
       vpc: {
         type: 'object',
         properties: {
+          platformAccess: {
+            type: 'object',
+            properties: {
+              clients: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    namespaceSelector: {
+                      type: 'object',
+                      properties: {
+                        matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                        matchExpressions: {
+                          type: 'array',
+                          items: {
+                            type: 'object',
+                            properties: {
+                              key: { type: 'string' },
+                              operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                              values: { type: 'array', items: { type: 'string' } },
+                            },
+                          },
+                        },
+                      },
+                    },
+                    podSelector: {
+                      type: 'object',
+                      properties: {
+                        matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                        matchExpressions: {
+                          type: 'array',
+                          items: {
+                            type: 'object',
+                            properties: {
+                              key: { type: 'string' },
+                              operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                              values: { type: 'array', items: { type: 'string' } },
+                            },
+                          },
+                        },
+                      },
+                    },
+                    ports: {
+                      type: 'array',
+                      items: {
+                        type: 'object',
+                        properties: {
+                          protocol: { type: 'string', enum: ['TCP', 'UDP', 'SCTP'] },
+                          port: { type: 'integer' },
+                          endPort: { type: 'integer' },
+                        },
+                      },
+                    },
+                  },
+                },
+              },
+            },
+          },
           clusterServices: {
             type: 'array',
             items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },

@@ -1,0 +1,143 @@
+/**
+ * The platform link of a private Vpc: a switch between its router and the platform routers of its clients' nodes. The policies name clients by address
+ * sets, so a pod changes none of these rows unless it is the first or the last client of its node.
+ */
+
+import { defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
+import { type Family, parseAddress } from '../../net/address.ts';
+import { formatCidr } from '../../net/cidr.ts';
+import { platformLinkAddresses } from '../../net/internal-ranges.ts';
+import { macOf } from '../../net/mac.ts';
+import { asNetwork } from '../../net/text.ts';
+import { platformLinkName, platformRouterName } from '../../northbound/names.ts';
+import { sizeCheckTowardsPlatform } from '../../northbound/path-mtu.ts';
+import {
+  inEitherFamily,
+  platformChains,
+  platformClientsOn,
+  platformRouterMac,
+  platformRouterOf,
+  portPair,
+  rerouteTo,
+} from '../../northbound/platform-access.ts';
+import { networksOf, portMatch } from '../../northbound/policy-matches.ts';
+import {
+  type Columns,
+  groupName,
+  ipOf,
+  type Northbound,
+  podSetGroupOf,
+  routerOf,
+  row,
+  uuidOf,
+} from '../../northbound/rows.ts';
+import type { Uuid } from '../../ovsdb/index.ts';
+import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { platformPriority, routerPriority } from '../../topology/egress/priorities.ts';
+import { clientEntries, clientNodesOf } from '../../topology/platform-access/clients.ts';
+import { hasPlatformAccess, platformRanges } from '../../topology/platform-access/ranges.ts';
+import { clientSide } from '../../topology/platform-access/reach.ts';
+import { hasGroupIn } from '../../topology/policies/pod-set-members.ts';
+
+const tenantMac = macOf(parseAddress(platformLinkAddresses.ipv4)!);
+
+/** The rows, by the name of the Vpc. */
+export function northbound(context: Northbound, world: World<Inputs>, vpc: string): Translation {
+  if (!world.derive(hasPlatformAccess, vpc)) return { resolved: true, output: nothing };
+  const owner = `PlatformLink/${vpc}`;
+  const name = platformLinkName(vpc);
+  const router = routerOf(context, vpc);
+  const logicalSwitch = uuidOf(context, 'Logical_Switch', owner);
+  const { requests, replies } = matchesOf(context, world, vpc);
+  const policy = (parent: Uuid, key: string, columns: Columns<'Logical_Router_Policy'>): Row =>
+    row(context, 'Logical_Router_Policy', owner, key, columns, parent);
+  const tenantPorts = portPair(
+    context,
+    owner,
+    name,
+    { router, logicalSwitch },
+    {
+      mac: tenantMac,
+      networks: new Set(Object.values(platformLinkAddresses).map(asNetwork)),
+      ...sizeCheckTowardsPlatform(world, vpc),
+    },
+  );
+  const nodeRows = (node: string): readonly Row[] => {
+    const mac = platformRouterMac(node);
+    const platformRouter = platformRouterOf(context, node);
+    const ports = portPair(context, owner, `${name}/node/${node}`, { router: platformRouter, logicalSwitch }, { mac });
+    return [
+      ...ports,
+      policy(platformRouter, `${node}/requests`, {
+        priority: platformPriority.requests,
+        match: `inport == "${platformRouterName(node)}/router" && (${requests})`,
+        ...rerouteTo(ports[0].uuid, tenantMac),
+      }),
+      policy(router, `${node}/replies`, {
+        chain: platformChains.nodes,
+        priority: platformPriority.replies,
+        match: inEitherFamily((ip) => `${ip}.dst == $${groupName(platformClientsOn(context, node))}_${ip}`),
+        ...rerouteTo(tenantPorts[0].uuid, mac),
+      }),
+    ];
+  };
+  const rows = [
+    row(context, 'Logical_Switch', owner, '', { name }),
+    ...tenantPorts,
+    // OVN applies policies only to packets that have a route. The router's own address leads nowhere.
+    ...clientSide(world, vpc).reached.map((cidr) => {
+      const columns = { ip_prefix: formatCidr(cidr), nexthop: platformLinkAddresses[cidr.family], policy: 'dst-ip' };
+      return row(context, 'Logical_Router_Static_Route', owner, columns.ip_prefix, columns, router);
+    }),
+    policy(router, 'replies', {
+      priority: routerPriority.platform,
+      match: replies,
+      action: 'jump',
+      jump_chain: platformChains.nodes,
+    }),
+    policy(router, 'rest', {
+      chain: platformChains.nodes,
+      priority: platformPriority.rest,
+      match: 'ip',
+      action: 'drop',
+    }),
+    ...clientNodesOf(world, vpc).served.flatMap(nodeRows),
+  ];
+  return { resolved: true, output: { rows, contributions: [] } };
+}
+
+/** What the clients may send to the Vpc, and what the Vpc may send back. The link's address is the source of the router's ICMP errors. */
+function matchesOf(
+  context: Northbound,
+  world: World<Inputs>,
+  vpc: string,
+): Readonly<Record<'requests' | 'replies', string>> {
+  const { reached, complete } = clientSide(world, vpc);
+  const entries = world.derive(clientEntries, vpc).flatMap((entry) => {
+    const set = podSetKey(platformClientSet(entry));
+    if (!world.derive(hasGroupIn, set, defaultName)) return [];
+    return [{ group: groupName(podSetGroupOf(context, set, defaultName)), ports: entry.ports }];
+  });
+  const matchOf = (family: Family, isRequest: boolean): string | undefined => {
+    const ip = ipOf(family);
+    const [client, server] = isRequest ? [`${ip}.src`, `${ip}.dst`] : [`${ip}.dst`, `${ip}.src`];
+    const [clients, servers] = [networksOf(reached, family), networksOf(world.derive(platformRanges, vpc), family)];
+    if (entries.length === 0 || clients.length === 0 || servers.length === 0) return undefined;
+    const selected = entries.map(({ group, ports }) => {
+      const isMember = `${client} == $${group}_${ip}`;
+      return ports && isRequest ? `(${isMember} && (${ports.map(portMatch).join(' || ')}))` : isMember;
+    });
+    return [
+      `${server} == {${(isRequest ? servers : [...servers, platformLinkAddresses[family]]).join(', ')}}`,
+      ...(complete ? [] : [`${client} == {${clients.join(', ')}}`]),
+      `(${[...new Set(selected)].join(' || ')})`,
+    ].join(' && ');
+  };
+  return {
+    requests: inEitherFamily((_, family) => matchOf(family, true)),
+    replies: inEitherFamily((_, family) => matchOf(family, false)),
+  };
+}

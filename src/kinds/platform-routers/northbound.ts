@@ -1,0 +1,140 @@
+/**
+ * A platform router for each node that runs clients, on the default Vpc's join switch. Each is bound to its node, and ovn-controller does not follow
+ * the ports of a router on another node. So only the clients' nodes get the tenants' flows.
+ */
+
+import { defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import type { Family } from '../../net/address.ts';
+import { everything, formatCidr, gaps, without } from '../../net/cidr.ts';
+import { platformLinkAddresses } from '../../net/internal-ranges.ts';
+import { linkLocalOf, macOf } from '../../net/mac.ts';
+import { chassisOfNode } from '../../node/attachments/node-attachments.ts';
+import { platformRouterName } from '../../northbound/names.ts';
+import { observed } from '../../northbound/observed.ts';
+import {
+  inEitherFamily,
+  platformOwner as owner,
+  platformChains,
+  platformClientsOn,
+  platformRouterMac,
+  platformRouterOf,
+  portPair,
+  rerouteTo,
+} from '../../northbound/platform-access.ts';
+import { aclPlaces } from '../../northbound/priorities.ts';
+import {
+  aclInGroup,
+  type Columns,
+  groupName,
+  joinSwitchOf,
+  map,
+  type Northbound,
+  routerOf,
+  row,
+  uuidOf,
+} from '../../northbound/rows.ts';
+import { nothing, type Row, type Translation } from '../../reconcile/output.ts';
+import type { World } from '../../store/store.ts';
+import { configOf, joinNetworkOf } from '../../topology/addressing/join-network.ts';
+import { platformPriority, routerPriority } from '../../topology/egress/priorities.ts';
+import { routerNodes } from '../../topology/platform-access/clients.ts';
+import { platformRanges, platformVpcs } from '../../topology/platform-access/ranges.ts';
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/** The rows. */
+export function northbound(context: Northbound, world: World<Inputs>): Translation {
+  const ranges = world.derive(platformVpcs, '').flatMap((vpc) => world.derive(platformRanges, vpc));
+  if (ranges.length === 0) return { resolved: true, output: nothing };
+  const gateway = configOf(world) && joinNetworkOf(world, world.get('Vpc', defaultName)!)?.gateways[0];
+  if (!gateway) return { resolved: false, output: nothing };
+  const rows = [
+    ...families.map((family) => {
+      // Every node has a flow for each network of the set, so adjacent ranges are merged.
+      const merged = without(everything(family), gaps(everything(family), ranges));
+      const columns = { name: tenantSet(context, family), addresses: new Set(merged.map(formatCidr)) };
+      return row(context, 'Address_Set', owner, family, columns);
+    }),
+    // A packet for a tenant goes to a platform router or is dropped. It never leaves for another host with that address.
+    inDefaultRouter(context, 'tenants', {
+      priority: routerPriority.platform,
+      match: inEitherFamily((ip, family) => `${ip}.dst == $${tenantSet(context, family)}`),
+      action: 'jump',
+      jump_chain: platformChains.policyRoutes,
+    }),
+    inDefaultRouter(context, 'no-policy-route', {
+      chain: platformChains.policyRoutes,
+      priority: platformPriority.rest,
+      match: 'ip',
+      action: 'jump',
+      jump_chain: platformChains.nodes,
+    }),
+    inDefaultRouter(context, 'no-client', {
+      chain: platformChains.nodes,
+      priority: platformPriority.rest,
+      match: 'ip',
+      action: 'drop',
+    }),
+    ...world.derive(routerNodes, '').flatMap((node) => nodeRows(context, world, node, macOf(gateway))),
+  ];
+  return { resolved: true, output: { rows: observed(context, world, owner, defaultName, rows), contributions: [] } };
+}
+
+/** The name of the address set with the ranges of all tenants. */
+const tenantSet = (context: Northbound, family: Family): string =>
+  groupName(uuidOf(context, 'Address_Set', owner, family));
+
+const inDefaultRouter = (context: Northbound, key: string, columns: Columns<'Logical_Router_Policy'>): Row =>
+  row(context, 'Logical_Router_Policy', owner, key, columns, routerOf(context, defaultName));
+
+/**
+ * The router lets tenants send only to the members of the node's group of clients, and the group's ACL drops all of that except replies. Both
+ * use the same group and the same sources, so no order of changes leaves a client open.
+ *
+ * @param joinMac of the default Vpc's router on the join switch
+ */
+function nodeRows(context: Northbound, world: World<Inputs>, node: string, joinMac: string): readonly Row[] {
+  const name = platformRouterName(node);
+  const router = platformRouterOf(context, node);
+  const mac = platformRouterMac(node);
+  const group = platformClientsOn(context, node);
+  const clients = groupName(group);
+  const fromTenant = (ip: string, family: Family): string =>
+    `${ip}.src == {$${tenantSet(context, family)}, ${platformLinkAddresses[family]}}`;
+  const policy = (key: string, priority: number, match: string, action: string): Row =>
+    row(context, 'Logical_Router_Policy', owner, `${node}/${key}`, { priority, match, action }, router);
+  return [
+    row(context, 'Logical_Router', owner, node, { name, options: map({ chassis: world.derive(chassisOfNode, node) }) }),
+    ...portPair(context, owner, name, { router, logicalSwitch: joinSwitchOf(context, defaultName) }, { mac }),
+    ...families.map((family) => {
+      const columns = {
+        ip_prefix: formatCidr(everything(family)),
+        nexthop: linkLocalOf(joinMac),
+        output_port: `${name}/router`,
+        policy: 'dst-ip',
+      };
+      return row(context, 'Logical_Router_Static_Route', owner, `${node}/${family}`, columns, router);
+    }),
+    policy(
+      'replies',
+      platformPriority.replies,
+      inEitherFamily((ip, family) => `${fromTenant(ip, family)} && ${ip}.dst == $${clients}_${ip}`),
+      'allow',
+    ),
+    policy('rest', platformPriority.rest, 'ip', 'drop'),
+    row(context, 'Port_Group', owner, node, { name: clients, external_ids: map({ node }) }),
+    // OVN lets replies pass before this ACL, because the ACL for the kubelet's probes makes all switches of the default Vpc stateful.
+    aclInGroup(context, owner, node, group, aclPlaces.tenants, {
+      direction: 'to-lport',
+      match: `outport == @${clients} && (${inEitherFamily(fromTenant)})`,
+      action: 'drop',
+    }),
+    inDefaultRouter(context, `${node}/clients`, {
+      chain: platformChains.nodes,
+      priority: platformPriority.requests,
+      match: inEitherFamily((ip) => `${ip}.src == $${clients}_${ip}`),
+      ...rerouteTo(uuidOf(context, 'Logical_Router_Port', `Vpc/${defaultName}`, 'join'), mac),
+    }),
+  ];
+}

@@ -1,0 +1,75 @@
+/** What a Vpc's status says about its `platformAccess`. */
+
+import type { Verdict, VpcPlatformAccessStatus } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { type Finding, firstNames } from '../../model/verdict.ts';
+import { formatCidr } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { clientNodesOf, mostClientNodes } from '../../topology/platform-access/clients.ts';
+import { clientRanges, overlaySubnetsOf, platformDecision } from '../../topology/platform-access/ranges.ts';
+import { servicesInEffect } from '../../topology/services/offered-services.ts';
+import { programmed } from '../programmed.ts';
+
+/** Its parts of the report. */
+export interface PlatformReport {
+  readonly refusal?: Finding | undefined;
+  readonly reference?: Finding | undefined;
+  /** Present while the rows are not in the database. */
+  readonly unprogrammed?: Verdict | undefined;
+  readonly note?: string | undefined;
+  readonly status?: VpcPlatformAccessStatus | undefined;
+}
+
+/** The parts for one Vpc; none without the field. */
+export function platformReport(world: World<Inputs>, vpc: Inputs['Vpc']): PlatformReport {
+  if (!vpc.spec.platformAccess) return {};
+  const { name } = vpc.meta;
+  const { ranges, finding } = world.derive(platformDecision, name);
+  if (finding?.reason === 'Unsupported') return { unprogrammed: { status: 'False', ...finding } };
+  const reference = missingSubnet(world, vpc);
+  if (ranges.length === 0) return { refusal: finding, reference };
+  const rows = programmed(world, `PlatformLink/${name}`);
+  return {
+    refusal: finding ?? unservedClients(world, name),
+    reference,
+    unprogrammed: rows?.status === 'True' ? undefined : rows,
+    note: noteOf(world, name),
+    status: { cidrs: ranges.map(formatCidr) },
+  };
+}
+
+/** The Subnets of a VpcClaim follow their Vpc by themselves. */
+function missingSubnet(world: World<Inputs>, { meta, spec, part }: Inputs['Vpc']): Finding | undefined {
+  const missing = spec.platformAccess?.subnets?.find(
+    (name) => !world.derive(overlaySubnetsOf, meta.name).includes(name),
+  );
+  if (missing === undefined || part) return undefined;
+  return {
+    reason: 'RefNotFound',
+    refs: [`Subnet/${missing}`],
+    message: `This Vpc has no overlay Subnet ${missing} (platformAccess.subnets). Create it, or remove the entry.`,
+  };
+}
+
+function unservedClients(world: World<Inputs>, vpc: string): Finding | undefined {
+  const [range] = world.derive(clientRanges, vpc).ambiguous;
+  if (range)
+    return {
+      reason: 'Overlap',
+      message: `platformAccess does not work for clients in ${formatCidr(range)} of the default Vpc, because a Subnet, Gateway or VpcPeering of this Vpc overlaps that range. Remove that object, or use sharedServices instead.`,
+    };
+  const { unserved } = clientNodesOf(world, vpc);
+  if (unserved.length === 0) return undefined;
+  return {
+    reason: 'QuotaExceeded',
+    message: `platformAccess serves clients on at most ${mostClientNodes} nodes, so those on ${firstNames(unserved)} have no access. Add a podSelector that leaves DaemonSets out, or run the clients on fewer nodes.`,
+  };
+}
+
+function noteOf(world: World<Inputs>, vpc: string): string | undefined {
+  if (clientNodesOf(world, vpc).served.length === 0)
+    return 'platformAccess selects no running pod of the default Vpc. Pods with hostNetwork do not count.';
+  const shared = world.derive(servicesInEffect, vpc, 'sharedServices');
+  if (shared.length === 0) return undefined;
+  return `sharedServices, and not platformAccess, decides who reaches the ClusterIP of ${firstNames(shared)}.`;
+}

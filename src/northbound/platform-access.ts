@@ -1,0 +1,60 @@
+/** What the owners of the rows for `platformAccess` share (docs/decisions/platform-access.md). */
+
+import { createHash } from 'node:crypto';
+import { defaultName } from '../api/index.ts';
+import type { Family } from '../net/address.ts';
+import { linkLocalOf } from '../net/mac.ts';
+import type { Uuid } from '../ovsdb/index.ts';
+import type { Owner, Row } from '../reconcile/output.ts';
+import { type Columns, groupName, ipOf, map, type Northbound, row, uuidOf } from './rows.ts';
+
+/** The owner of all platform routers. */
+export const platformOwner: Owner = `PlatformRouters/${defaultName}`;
+
+/** `Logical_Router_Policy.chain`: the default Vpc's policy routes, and then the choice of the client's node. */
+export const platformChains = { policyRoutes: 'platform-policy-routes', nodes: 'platform-nodes' } as const;
+
+/** The router that connects the clients on a node with the tenants. */
+export const platformRouterOf = (context: Northbound, node: string): Uuid =>
+  uuidOf(context, 'Logical_Router', platformOwner, node);
+
+/** `Port_Group` of the clients on a node. */
+export const platformClientsOn = (context: Northbound, node: string): Uuid =>
+  uuidOf(context, 'Port_Group', platformOwner, node);
+
+/** The name of an empty template variable that all nodes with a platform router have, or only one of them. */
+export const platformVariable = (context: Northbound, node = ''): string =>
+  groupName(uuidOf(context, 'Chassis_Template_Var', platformOwner, node));
+
+/** The MAC of all ports of a platform router. They have only the link-local address that follows from it, so nothing is allocated. */
+export const platformRouterMac = (node: string): string =>
+  `0e${createHash('sha256').update(node).digest('hex').slice(0, 10).replace(/../g, ':$&')}`;
+
+/** The action of a policy that sends packets of both families through a router port, to the router with this MAC. */
+export const rerouteTo = (port: Uuid, mac: string): Columns<'Logical_Router_Policy'> => ({
+  action: 'reroute',
+  output_port: port,
+  nexthops: new Set([linkLocalOf(mac)]),
+});
+
+/** One match from those of both families. A family without one does not match. */
+export function inEitherFamily(matchOf: (ip: 'ip4' | 'ip6', family: Family) => string | undefined): string {
+  const matches = (['ipv4', 'ipv6'] as const).flatMap((family) => matchOf(ipOf(family), family) ?? []);
+  return matches.map((match) => `(${match})`).join(' || ') || '0';
+}
+
+/** The two ports that connect a router with a switch. The router's port is the first. */
+export function portPair(
+  context: Northbound,
+  owner: Owner,
+  name: string,
+  ends: { readonly router: Uuid; readonly logicalSwitch: Uuid },
+  columns: Columns<'Logical_Router_Port'>,
+): readonly [Row, Row] {
+  const options = map({ 'router-port': `${name}/router` });
+  const switchPort = { name: `${name}/switch`, type: 'router', addresses: new Set(['router']), options };
+  return [
+    row(context, 'Logical_Router_Port', owner, name, { name: `${name}/router`, ...columns }, ends.router),
+    row(context, 'Logical_Switch_Port', owner, name, switchPort, ends.logicalSwitch),
+  ];
+}

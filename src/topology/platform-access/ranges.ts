@@ -1,0 +1,188 @@
+/**
+ * The ranges of a private Vpc that its `platformAccess` makes reachable from the default Vpc. No NAT takes place, so each range must be unique in
+ * the cluster. Once a range is in the Vpc's status, newcomers that overlap it are refused (claims/held.ts).
+ */
+
+import { defaultName } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc, vpcsWithPlatformAccess } from '../../model/indexes.ts';
+import { northboundFeatures } from '../../model/ovn-facts.ts';
+import type { Finding } from '../../model/verdict.ts';
+import { type Cidr, formatCidr, isInRanges, isWithin, overlaps, parseCidrs } from '../../net/cidr.ts';
+import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hostNetworkOverlap } from '../addressing/host-networks.ts';
+import { hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
+import { subnetNetwork } from '../addressing/subnets.ts';
+import { claimsOf, heldInRouter, holdsRanges } from '../claims/held.ts';
+import { clashAmong, describeClash, firstClash } from '../claims/ranges.ts';
+
+/** The ranges that a Subnet has. It keeps them while an edit is refused. */
+const rangesInEffect: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'subnetRangesInEffect',
+  compute(world, name) {
+    const subnet = world.get('Subnet', name);
+    return subnet && (holdsRanges(subnet) || world.derive(subnetNetwork, name)) ? parseCidrs(subnet.spec.cidrs) : [];
+  },
+};
+
+/** Pods on physical networks take no part, because they send through a physical router. */
+export const overlaySubnetsOf: Derivation<Inputs, readonly string[]> = {
+  name: 'overlaySubnetsOf',
+  compute: (world, vpc) => world.list(subnetsOfVpc, vpc).filter((name) => !world.get('Subnet', name)!.spec.physical),
+};
+
+/** The ranges of all Subnets of a Vpc. */
+export const subnetRangesOf: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'subnetRangesOf',
+  compute: (world, vpc) => world.list(subnetsOfVpc, vpc).flatMap((name) => world.derive(rangesInEffect, name)),
+};
+
+/** For each range that is not unique, as `subnet cidr`: one other Subnet that overlaps it. */
+const overlappingSubnets: Derivation<Inputs, ReadonlyMap<string, string>> = {
+  name: 'overlappingSubnets',
+  compute(world) {
+    const all = world
+      .all('Subnet')
+      .flatMap((subnet) => world.derive(rangesInEffect, subnet).map((cidr) => ({ ...cidr, subnet })))
+      .sort((a, b) => a.family.localeCompare(b.family) || Number(a.first - b.first) || a.prefix - b.prefix);
+    const found = new Map<string, string>();
+    let outer: (typeof all)[number] | undefined;
+    for (const each of all) {
+      if (outer && overlaps(outer, each)) {
+        found.set(`${each.subnet} ${formatCidr(each)}`, outer.subnet);
+        found.set(`${outer.subnet} ${formatCidr(outer)}`, each.subnet);
+      } else outer = each;
+    }
+    return found;
+  },
+};
+
+/** Why no Vpc can have platform access. */
+const installationObstacle: Derivation<Inputs, Finding | undefined> = {
+  name: 'platformObstacle',
+  compute(world) {
+    if (!world.derive(hasNodePorts, defaultName))
+      return {
+        reason: 'NotAttached',
+        refs: [`Vpc/${defaultName}`],
+        message:
+          'platformAccess needs the Vpc default with a nodeAttachment. Create that Vpc, or remove platformAccess.',
+      };
+    if (world.get('Database', 'northbound')?.features?.includes('policy-ports') !== false) return undefined;
+    return {
+      reason: 'Unsupported',
+      message: `This OVN can't route platformAccess. Upgrade to ${northboundFeatures['policy-ports']}, or use sharedServices instead.`,
+    };
+  },
+};
+
+/** What keeps a new range from being unique, as a sentence. A tenant reads it in its VpcClaim, so it then names no other object. */
+function overlapOf(world: World<Inputs>, vpc: Inputs['Vpc'], subnet: string, range: Cidr): string | undefined {
+  const text = formatCidr(range);
+  const wants = claimsOf('platform', [text], '');
+  const other = world.derive(overlappingSubnets, '').get(`${subnet} ${text}`);
+  const clash =
+    firstClash(world, { kind: 'PlatformLink', router: { vpc: defaultName, wants }, nodes: wants }) ??
+    clashAmong(wants, [
+      ...claimsOf('join', joinCidrsOf(world, defaultName).map(formatCidr), 'the join network'),
+      ...claimsOf('join', linkLocalAndInternal, "Subnetes' internal links"),
+    ]);
+  const onHost = hostNetworkOverlap(world, wants);
+  if (other === undefined && !clash && onHost === undefined) return undefined;
+  if (vpc.part) return `${text} overlaps another network of the cluster.`;
+  if (other !== undefined) return `${text} overlaps Subnet ${other}.`;
+  return clash ? describeClash(clash) : `${onHost}.`;
+}
+
+/** The reachable ranges of a Vpc, and why one is missing. */
+export const platformDecision: Derivation<
+  Inputs,
+  { readonly ranges: readonly Cidr[]; readonly finding?: Finding | undefined }
+> = {
+  name: 'platformDecision',
+  compute(world, name) {
+    const vpc = world.get('Vpc', name);
+    const access = vpc?.spec.platformAccess;
+    if (!access || vpc.spec.nodeAttachment) return { ranges: [] };
+    let finding = world.derive(installationObstacle, '');
+    if (finding) return { ranges: [], finding };
+    // An object of the default Vpc can be accepted just before this Vpc's status is written. The default Vpc then keeps its range.
+    const ofDefault = [
+      ...world.derive(subnetRangesOf, defaultName),
+      ...world.derive(heldInRouter, defaultName, 'peer').map(({ range }) => range),
+    ];
+    const held = parseCidrs(vpc.platformCidrs).filter((cidr) => !ofDefault.some((each) => overlaps(each, cidr)));
+    const ranges: Cidr[] = [];
+    for (const subnet of world.derive(overlaySubnetsOf, name).filter((each) => access.subnets?.includes(each) ?? true))
+      for (const range of world.derive(rangesInEffect, subnet)) {
+        // A Subnet that has grown keeps its earlier range in any case.
+        const kept = held.filter((cidr) => isWithin(formatCidr(cidr), formatCidr(range)));
+        const overlap = kept[0]?.prefix === range.prefix ? undefined : overlapOf(world, vpc, subnet, range);
+        ranges.push(...(overlap === undefined ? [range] : kept));
+        if (overlap !== undefined)
+          finding ??= {
+            reason: 'Overlap',
+            message: `platformAccess needs unique ranges, so its clients do not reach Subnet ${subnet}: ${overlap} Give the Subnet another range, leave it out with platformAccess.subnets, or use sharedServices instead.`,
+          };
+      }
+    return { ranges, finding };
+  },
+};
+
+/** The ranges of a Vpc that the platform's clients reach. */
+export const platformRanges: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'platformRanges',
+  compute: (world, vpc) => world.derive(platformDecision, vpc).ranges,
+};
+
+/** Whether a Vpc has any such range. */
+export const hasPlatformAccess: Derivation<Inputs, boolean> = {
+  name: 'hasPlatformAccess',
+  compute: (world, vpc) => world.derive(platformRanges, vpc).length > 0,
+};
+
+/** Those Vpcs, sorted. */
+export const platformVpcs: Derivation<Inputs, readonly string[]> = {
+  name: 'platformVpcs',
+  compute: (world) => world.list(vpcsWithPlatformAccess, '').filter((vpc) => world.derive(hasPlatformAccess, vpc)),
+};
+
+/** Whether there is any. */
+export const usesPlatformAccess: Derivation<Inputs, boolean> = {
+  name: 'usesPlatformAccess',
+  compute: (world) => world.derive(platformVpcs, '').length > 0,
+};
+
+/** The Vpc to which the default Vpc routes an address. */
+export const platformVpcAt = (world: World<Inputs>, address: string): string | undefined =>
+  world.derive(platformVpcs, '').find((vpc) => isInRanges(world.derive(platformRanges, vpc), address));
+
+/** The ranges of the default Vpc in which clients can be. Its router has default routes only in the families of its join network. */
+const possibleClientRanges: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'possibleClientRanges',
+  compute: (world) =>
+    world
+      .derive(overlaySubnetsOf, defaultName)
+      .flatMap((name) => world.derive(rangesInEffect, name))
+      .filter(({ family }) => joinCidrsOf(world, defaultName).some((join) => join.family === family)),
+};
+
+/** The ranges of the default Vpc to which a Vpc can reply, and those that mean other hosts in that Vpc. */
+export const clientRanges: Derivation<
+  Inputs,
+  { readonly usable: readonly Cidr[]; readonly ambiguous: readonly Cidr[] }
+> = {
+  name: 'platformClientRanges',
+  compute(world, vpc) {
+    const own = [
+      ...world.derive(subnetRangesOf, vpc),
+      ...(['gateway', 'peer', 'physical peer'] as const)
+        .flatMap((use) => world.derive(heldInRouter, vpc, use))
+        .map(({ range }) => range),
+    ];
+    const all = world.derive(possibleClientRanges, '');
+    const ambiguous = all.filter((cidr) => own.some((range) => overlaps(range, cidr)));
+    return { usable: all.filter((cidr) => !ambiguous.includes(cidr)), ambiguous };
+  },
+};

@@ -1,0 +1,59 @@
+/** Who reaches whom through `platformAccess`, for policies and for the tools that explain a connection. */
+
+import { defaultName, type PortRange } from '../../api/index.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
+import { type Cidr, isInRanges } from '../../net/cidr.ts';
+import { equal } from '../../store/equal.ts';
+import type { World } from '../../store/store.ts';
+import { clientEntries, clientNodesOf, clientSetsOfPod, vpcsReachedFrom } from './clients.ts';
+import { clientRanges, hasPlatformAccess, platformRanges, platformVpcs, subnetRangesOf } from './ranges.ts';
+
+/** The other Vpc of a platform access. */
+export interface PlatformSide {
+  readonly vpc: string;
+  /** Its ranges that take part. */
+  readonly reached: readonly Cidr[];
+  /** Whether those are all its ranges. */
+  readonly complete: boolean;
+}
+
+function sideOf(world: World<Inputs>, vpc: string, reached: readonly Cidr[]): PlatformSide {
+  return { vpc, reached, complete: equal(reached, world.derive(subnetRangesOf, vpc)) };
+}
+
+/** The default Vpc, as the place of a Vpc's clients. */
+export const clientSide = (world: World<Inputs>, vpc: string): PlatformSide =>
+  sideOf(world, defaultName, world.derive(clientRanges, vpc).usable);
+
+/**
+ * The Vpcs whose pods the rules of a policy can meet through platform access.
+ * @param namespace of the policy's pods; `undefined` if they may be in any
+ */
+export function platformSides(
+  world: World<Inputs>,
+  vpc: string,
+  direction: 'ingress' | 'egress',
+  namespace: string | undefined,
+): readonly PlatformSide[] {
+  if (direction === 'ingress') return world.derive(hasPlatformAccess, vpc) ? [clientSide(world, vpc)] : [];
+  if (vpc !== defaultName) return [];
+  const tenants = namespace === undefined ? world.derive(platformVpcs, '') : world.derive(vpcsReachedFrom, namespace);
+  return tenants.map((tenant) => sideOf(world, tenant, world.derive(platformRanges, tenant)));
+}
+
+/** The ports at which a pod of the default Vpc reaches the ranges of a Vpc. The list is empty if the pod is no client. */
+export function platformPortsOf(
+  world: World<Inputs>,
+  vpc: string,
+  pod: string,
+  address: string,
+): 'all' | readonly PortRange[] {
+  const isServed = !clientNodesOf(world, vpc).unserved.includes(world.get('Pod', pod)?.node ?? '');
+  if (!isServed || !isInRanges(world.derive(clientRanges, vpc).usable, address)) return [];
+  const sets = clientSetsOfPod(world, pod);
+  const entries = world
+    .derive(clientEntries, vpc)
+    .filter((entry) => sets.includes(podSetKey(platformClientSet(entry))));
+  return entries.some(({ ports }) => !ports) ? 'all' : entries.flatMap(({ ports = [] }) => ports);
+}
