@@ -442,6 +442,136 @@ spec:
                         message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
                         messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                   x-kubernetes-list-type: set
+                exposedServiceSelectors:
+                  type: array
+                  description: Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+                  maxItems: 4
+                  items:
+                    type: object
+                    description: Selects objects by their labels; an empty selector selects all.
+                    properties:
+                      matchLabels:
+                        type: object
+                        description: Labels that an object must have with exactly these values.
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                              message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                        x-kubernetes-validations:
+                          - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                            message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                      matchExpressions:
+                        type: array
+                        description: Conditions that an object's labels must all meet.
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: One condition on one label.
+                          properties:
+                            key:
+                              type: string
+                              description: The label's key.
+                              maxLength: 317
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                  message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            operator:
+                              type: string
+                              description: How the label's value relates to the values.
+                              enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
+                            values:
+                              type: array
+                              description: The values for the operators In and NotIn. Omit them for other operators.
+                              maxItems: 32
+                              items:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-list-type: atomic
+                          required:
+                            - key
+                            - operator
+                          x-kubernetes-validations:
+                            - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                              message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                            - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                              message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                        x-kubernetes-list-type: atomic
+                  x-kubernetes-list-type: atomic
+                sharedServiceSelectors:
+                  type: array
+                  description: Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+                  maxItems: 4
+                  items:
+                    type: object
+                    description: Selects objects by their labels; an empty selector selects all.
+                    properties:
+                      matchLabels:
+                        type: object
+                        description: Labels that an object must have with exactly these values.
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                              message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                        x-kubernetes-validations:
+                          - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                            message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                      matchExpressions:
+                        type: array
+                        description: Conditions that an object's labels must all meet.
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: One condition on one label.
+                          properties:
+                            key:
+                              type: string
+                              description: The label's key.
+                              maxLength: 317
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                  message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            operator:
+                              type: string
+                              description: How the label's value relates to the values.
+                              enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
+                            values:
+                              type: array
+                              description: The values for the operators In and NotIn. Omit them for other operators.
+                              maxItems: 32
+                              items:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-list-type: atomic
+                          required:
+                            - key
+                            - operator
+                          x-kubernetes-validations:
+                            - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                              message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                            - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                              message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                        x-kubernetes-list-type: atomic
+                  x-kubernetes-list-type: atomic
                 sharedServices:
                   type: array
                   description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
@@ -1030,6 +1160,136 @@ spec:
                             message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       x-kubernetes-list-type: set
+                    exposedServiceSelectors:
+                      type: array
+                      description: Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+                      maxItems: 4
+                      items:
+                        type: object
+                        description: Selects objects by their labels; an empty selector selects all.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      x-kubernetes-list-type: atomic
+                    sharedServiceSelectors:
+                      type: array
+                      description: Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+                      maxItems: 4
+                      items:
+                        type: object
+                        description: Selects objects by their labels; an empty selector selects all.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      x-kubernetes-list-type: atomic
                     sharedServices:
                       type: array
                       description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.

@@ -372,6 +372,66 @@ spec:
                           - rule: "!isCIDR(self) || string(cidr(self)) == self"
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       x-kubernetes-list-type: set
+                    exposedNodeSelector:
+                      type: object
+                      description: Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+                      properties:
+                        matchLabels:
+                          type: object
+                          description: Labels that an object must have with exactly these values.
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                          x-kubernetes-validations:
+                            - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                              message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                        matchExpressions:
+                          type: array
+                          description: Conditions that an object's labels must all meet.
+                          maxItems: 16
+                          items:
+                            type: object
+                            description: One condition on one label.
+                            properties:
+                              key:
+                                type: string
+                                description: The label's key.
+                                maxLength: 317
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                    message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              operator:
+                                type: string
+                                description: How the label's value relates to the values.
+                                enum:
+                                  - In
+                                  - NotIn
+                                  - Exists
+                                  - DoesNotExist
+                              values:
+                                type: array
+                                description: The values for the operators In and NotIn. Omit them for other operators.
+                                maxItems: 32
+                                items:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-list-type: atomic
+                            required:
+                              - key
+                              - operator
+                            x-kubernetes-validations:
+                              - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                              - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                          x-kubernetes-list-type: atomic
                     connectionsPerNode:
                       type: integer
                       description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
@@ -788,14 +848,14 @@ spec:
                       description: "Permits a team's pods to reach external networks with their node's address. To use this permission, the team sets egress: Nodes for a Subnet in its VpcClaim."
                     exposedServices:
                       type: boolean
-                      description: Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
+                      description: Permits a team to make its Services reachable at their NodePorts, with spec.exposedServices or spec.exposedServiceSelectors of its VpcClaim.
                     sharedServices:
                       type: object
-                      description: Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
+                      description: Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team chooses these Services in spec.sharedServices or spec.sharedServiceSelectors of its VpcClaim.
                       properties:
                         namespaceSelector:
                           type: object
-                          description: Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
+                          description: Selects the namespaces whose pods may connect to the Services that a team shares in its VpcClaim. The connecting pods must run in the cluster's default Vpc.
                           properties:
                             matchLabels:
                               type: object

@@ -29,6 +29,7 @@ import { balancedLabels } from './services/balanced-labels.ts';
 import { endpointSlicesStage } from './services/endpoint-slices.ts';
 import { LoadBalancerStatus } from './services/load-balancer-status.ts';
 import { noticesStage } from './services/notices.ts';
+import { recentRelaysStage } from './services/recent-relays.ts';
 import { serviceConditionsStage } from './services/service-conditions.ts';
 import { serviceLinkNumbersStage } from './services/service-link-numbers.ts';
 import type { StageContext } from './stage.ts';
@@ -71,6 +72,7 @@ export const stageFactories: readonly StageFactory[] = [
   (context, { events }) => noticesStage(context, events),
   onlyWith('serviceProxy', balancedLabels),
   serviceLinkNumbersStage,
+  recentRelaysStage,
   endpointSlicesStage,
   attachmentDefinitionsStage,
   guestMacsStage,

@@ -1,10 +1,12 @@
 /** Mistakes at the ways into a private Vpc: Ingresses, node ports, and shared and exposed Services that no client can use. */
 import { defaultName, namespaceNameLabel } from '../api/group.ts';
-import type { LabelSelector } from '../api/index.ts';
+import type { LabelSelector, ServiceName } from '../api/index.ts';
 import { nearest } from '../api/nearest.ts';
 import { groupOf, nameOf, sourceKind } from '../manifests/complete.ts';
 import type { ManifestObject } from '../manifests/documents.ts';
+import { hasRequirements } from '../model/kubernetes/selector.ts';
 import { keyOf } from '../model/meta.ts';
+import { entriesFor, requestedServices, type ServiceEntry, type ServiceList } from '../model/service-entries.ts';
 import { overlaps, parseCidr } from '../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
 import { listedIn } from '../preview/assumed-services.ts';
@@ -14,6 +16,7 @@ import type { Simulation } from '../preview/simulation.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { servingNamespace } from '../topology/addressing/subnet-selection.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
+import { listingVpcOf } from '../topology/services/offered-services.ts';
 import type { AppFinding, AppModel } from './app-model.ts';
 import { namespaceOf, valuesAt } from './app-objects.ts';
 import { placeOf, selectedPods } from './routes.ts';
@@ -62,27 +65,36 @@ function* unsharedBackends(simulation: Simulation, object: ManifestObject): Iter
   const namespace = namespaceOf(object);
   const vpc = backends.length > 0 ? privateVpcOf(simulation, namespace) : undefined;
   if (!vpc || world.derive(peersOf, vpc.meta.name).some((peer) => peer.vpc === defaultName)) return;
-  const { sharedServices = [], servicesForNodes = [], exposedServices = [] } = vpc.spec;
+  const requested = (field: ServiceList) => requestedServices(world, vpc.meta.name, field);
   // The Service of another way in may be that of an ingress controller inside the Vpc.
   const ways = [
-    ...exposedServices.map(keyOf),
+    ...requested('exposedServices').filter((key) => world.get('Service', key)?.type !== 'ClusterIP'),
     ...world
       .all('Service')
       .filter((key) => key.startsWith(`${namespace}/`) && world.get('Service', key)!.type === 'LoadBalancer'),
   ];
   if (ways.some((key) => !backends.some((name) => key === `${namespace}/${name}`))) return;
-  const offered = [...sharedServices, ...servicesForNodes].map(keyOf);
-  for (const name of backends.filter((each) => !offered.includes(`${namespace}/${each}`)))
+  const offered = [...requested('sharedServices'), ...requested('servicesForNodes')];
+  // The labels of a Service that another tool creates are unknown.
+  const hasSelector = vpc.spec.sharedServiceSelectors?.some((each) => each.namespace === namespace);
+  const mayBeOffered = (key: string) => offered.includes(key) || (hasSelector && !world.get('Service', key));
+  for (const name of backends.filter((each) => !mayBeOffered(`${namespace}/${each}`)))
     yield {
       code: 'ServiceNotShared',
       message: `${nameOf(object)} leads to Service ${name}, which an ingress controller outside of Vpc ${vpc.meta.name} cannot reach. Call shareService for it, or add it to sharedServices.`,
     };
 }
 
+const serviceNameOf = (object: ManifestObject): ServiceName => ({
+  namespace: namespaceOf(object),
+  name: object.metadata.name,
+});
+
 function* unexposedNodePort(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
   if (sourceKind(object) !== 'Service' || object.spec?.type !== 'NodePort') return;
   const vpc = privateVpcOf(simulation, namespaceOf(object));
-  if (!vpc || vpc.spec.exposedServices?.some((each) => `Service/${keyOf(each)}` === nameOf(object))) return;
+  if (!vpc || entriesFor(simulation.world, vpc.meta.name, 'exposedServices', keyOf(serviceNameOf(object))).length > 0)
+    return;
   yield {
     code: 'ServiceNotExposed',
     message: `The node ports of ${nameOf(object)} cannot answer, because Vpc ${vpc.meta.name} is private. Call exposeService for it, or add it to exposedServices.`,
@@ -135,11 +147,25 @@ function namedNamespaces({ matchLabels = {}, matchExpressions = [] }: LabelSelec
   return matchExpressions.find(({ key, operator }) => key === namespaceNameLabel && operator === 'In')?.values;
 }
 
+/** The Services that an object names in a list, or the object itself if only selectors with labels put it there. An empty selector means no Service in particular. */
+function intendedServices({ world }: Simulation, object: ManifestObject, field: ServiceList): readonly ServiceName[] {
+  if (sourceKind(object) !== 'Service') return listedIn(object, field);
+  const service = serviceNameOf(object);
+  const entries = entriesFor(world, listingVpcOf(world, keyOf(service), field) ?? '', field, keyOf(service));
+  return entries.some(isSpecific) && entries.every(({ name }) => name === undefined) ? [service] : [];
+}
+
+const isSpecific = ({ name, serviceSelector }: ServiceEntry): boolean =>
+  name !== undefined || hasRequirements(serviceSelector);
+
 function* closedSharedServices(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
-  for (const service of listedIn(object, 'sharedServices')) {
+  for (const service of intendedServices(simulation, object, 'sharedServices')) {
     const key = keyOf(service);
-    const entry = privateVpcOf(simulation, service.namespace)?.spec.sharedServices?.find((each) => keyOf(each) === key);
-    for (const client of entry ? (namedNamespaces(entry.namespaceSelector) ?? [undefined]) : []) {
+    const vpc = privateVpcOf(simulation, service.namespace)?.meta.name ?? '';
+    const clients = entriesFor(simulation.world, vpc, 'sharedServices', key)
+      .filter(isSpecific)
+      .flatMap<string | undefined>(({ namespaceSelector }) => namedNamespaces(namespaceSelector) ?? [undefined]);
+    for (const client of new Set(clients)) {
       const mayBeClient = (name: string): boolean =>
         client === undefined ? name !== service.namespace : name === client;
       const isForClient = (rule: Mention): boolean =>
@@ -159,7 +185,7 @@ function* closedSharedServices(simulation: Simulation, object: ManifestObject): 
 }
 
 function* closedExposedServices(simulation: Simulation, object: ManifestObject): Iterable<Warning> {
-  for (const key of listedIn(object, 'exposedServices').map(keyOf)) {
+  for (const key of intendedServices(simulation, object, 'exposedServices').map(keyOf)) {
     const { externalTrafficPolicy, selector } = simulation.objects.get(`Service/${key}`)?.spec ?? {};
     const keepsClients = externalTrafficPolicy === 'Local' || selector === undefined;
     const isForClients = (rule: Mention): boolean =>

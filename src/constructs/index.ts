@@ -131,11 +131,13 @@ export {
 export {
   type PlatformClientProps,
   Vpc,
+  type VpcExposedServiceSelectorProps,
   type VpcNodeAttachmentProps,
   type VpcPlatformAccessProps,
   type VpcPolicyRouteProps,
   type VpcProps,
   type VpcSharedServiceProps,
+  type VpcSharedServiceSelectorProps,
   type VpcSpecProps,
   type VpcStaticRouteProps,
 } from './vpc.ts';

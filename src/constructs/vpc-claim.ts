@@ -30,6 +30,14 @@ export interface VpcClaimSpecProps {
    */
   readonly exposedServices?: readonly string[];
   /**
+   * Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+   */
+  readonly exposedServiceSelectors?: readonly LabelSelector[];
+  /**
+   * Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+   */
+  readonly sharedServiceSelectors?: readonly LabelSelector[];
+  /**
    * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
    */
   readonly sharedServices?: readonly string[];

@@ -106,6 +106,10 @@ export interface VpcClassVpcProps {
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
+   * Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+   */
+  readonly exposedNodeSelector?: LabelSelector;
+  /**
    * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
@@ -342,21 +346,21 @@ export interface VpcClassGrantsProps {
    */
   readonly nodeEgress?: boolean;
   /**
-   * Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
+   * Permits a team to make its Services reachable at their NodePorts, with spec.exposedServices or spec.exposedServiceSelectors of its VpcClaim.
    */
   readonly exposedServices?: boolean;
   /**
-   * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
+   * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team chooses these Services in spec.sharedServices or spec.sharedServiceSelectors of its VpcClaim.
    */
   readonly sharedServices?: VpcClassSharedServicesProps;
 }
 
 /**
- * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
+ * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team chooses these Services in spec.sharedServices or spec.sharedServiceSelectors of its VpcClaim.
  */
 export interface VpcClassSharedServicesProps {
   /**
-   * Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
+   * Selects the namespaces whose pods may connect to the Services that a team shares in its VpcClaim. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }

@@ -42,9 +42,21 @@ export interface VpcSpecProps {
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
+   * Exposes Services by their labels, in addition to those that exposedServices names. A selector skips Services that have no NodePorts or load balancer, or that have endpoints outside this Vpc.
+   */
+  readonly exposedServiceSelectors?: readonly VpcExposedServiceSelectorProps[];
+  /**
+   * Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+   */
+  readonly exposedNodeSelector?: LabelSelector;
+  /**
    * Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedServiceProps[];
+  /**
+   * Shares Services by their labels, in addition to those that sharedServices names. A selector skips Services that have no ClusterIP, or that have endpoints outside this Vpc. If several entries match a Service, the clients of all these entries may connect.
+   */
+  readonly sharedServiceSelectors?: readonly VpcSharedServiceSelectorProps[];
   /**
    * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
@@ -166,6 +178,20 @@ export interface PlatformClientProps {
 }
 
 /**
+ * Services of one namespace.
+ */
+export interface VpcExposedServiceSelectorProps {
+  /**
+   * The namespace of the Services.
+   */
+  readonly namespace: string;
+  /**
+   * Selects Services by their own labels. An empty selector selects all Services of the namespace.
+   */
+  readonly serviceSelector: LabelSelector;
+}
+
+/**
  * A Service and its clients.
  */
 export interface VpcSharedServiceProps {
@@ -179,6 +205,24 @@ export interface VpcSharedServiceProps {
   readonly name: string;
   /**
    * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
+   */
+  readonly namespaceSelector: LabelSelector;
+}
+
+/**
+ * Services of one namespace, and their clients.
+ */
+export interface VpcSharedServiceSelectorProps {
+  /**
+   * The namespace of the Services.
+   */
+  readonly namespace: string;
+  /**
+   * Selects Services by their own labels. An empty selector selects all Services of the namespace.
+   */
+  readonly serviceSelector: LabelSelector;
+  /**
+   * Selects the namespaces whose pods may connect to these Services. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }

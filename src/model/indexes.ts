@@ -118,6 +118,10 @@ export const balancedServices = indexName('Service by type LoadBalancer');
 /** The same by one of {@link serviceShards}, and by the addresses in their status. */
 export const balancedShards = indexName('Service of type LoadBalancer by shard');
 export const servicesByIngress = indexName('Service by ingress');
+/** Services by namespace. */
+export const servicesOfNamespace = indexName('Service by namespace');
+/** Vpcs by the exposed and shared Services in their status. */
+export const vpcsByRelayedService = indexName('Vpc by exposed or shared Service');
 /** Services by their node ports, such as `TCP/30080`. The empty value has all Services with a node port. */
 export const servicesByNodePort = indexName('Service by node port');
 /** The names of the shards. */
@@ -408,6 +412,14 @@ export const indexes: readonly Index<Inputs>[] = [
     kind: 'Service',
     values: ({ ports }: Inputs['Service']) => [
       ...new Set(ports.flatMap(({ protocol, nodePort }) => (nodePort ? ['', `${protocol}/${nodePort}`] : []))),
+    ],
+  },
+  { name: servicesOfNamespace, kind: 'Service', values: ({ meta }: Inputs['Service']) => [meta.namespace] },
+  {
+    name: vpcsByRelayedService,
+    kind: 'Vpc',
+    values: ({ exposedServices = [], sharedServices = [] }: Inputs['Vpc']) => [
+      ...new Set([...exposedServices, ...sharedServices]),
     ],
   },
   { name: servicesByIngress, kind: 'Service', values: ({ ingress }: Inputs['Service']) => ingress },

@@ -47,6 +47,8 @@ const uses: { readonly [Kind in keyof Inputs]?: readonly FeatureUse<Inputs[Kind]
     specField('servicesForNodes', 'servicesForNodes'),
     specField('exposedServices', 'servicesForNodes'),
     specField('sharedServices', 'servicesForNodes'),
+    specField('exposedServiceSelectors', 'servicesForNodes'),
+    specField('sharedServiceSelectors', 'servicesForNodes'),
   ],
   Subnet: [
     specField('default', 'subnetSelection'),
@@ -68,7 +70,12 @@ const uses: { readonly [Kind in keyof Inputs]?: readonly FeatureUse<Inputs[Kind]
       isUsed: ({ spec }) => spec.interfaces !== 'Additional',
     },
   ],
-  VpcClaim: [specField('exposedServices', 'servicesForNodes'), specField('sharedServices', 'servicesForNodes')],
+  VpcClaim: [
+    specField('exposedServices', 'servicesForNodes'),
+    specField('sharedServices', 'servicesForNodes'),
+    specField('exposedServiceSelectors', 'servicesForNodes'),
+    specField('sharedServiceSelectors', 'servicesForNodes'),
+  ],
   IP: [
     {
       feature: 'mainAddresses',

@@ -63,12 +63,22 @@ export const partName = ({ namespace, name }: Pick<Meta, 'namespace' | 'name'>, 
   `${namespace}--${name}${entry === undefined ? '' : `--${entry}`}`;
 
 /** The fields of a claim that need a grant. */
-export const askedBy = ({ subnets, routes, peers, exposedServices, sharedServices }: VpcClaimSpec): VpcClaimSpec => ({
+export const askedBy = ({
+  subnets,
+  routes,
+  peers,
+  exposedServices,
+  sharedServices,
+  exposedServiceSelectors,
+  sharedServiceSelectors,
+}: VpcClaimSpec): VpcClaimSpec => ({
   ...(subnets && { subnets }),
   ...(routes && { routes }),
   ...(peers && { peers }),
   ...(exposedServices && { exposedServices }),
   ...(sharedServices && { sharedServices }),
+  ...(exposedServiceSelectors && { exposedServiceSelectors }),
+  ...(sharedServiceSelectors && { sharedServiceSelectors }),
 });
 
 /** The same for the note for backups. */

@@ -42,6 +42,12 @@ export const wireGuardAddress = '169.254.129.1';
 /** The source addresses under which a Vpc sees the clients of its shared Services. The IPv4 range is reserved (RFC 1112). */
 export const clientAliasRanges = { ipv4: '240.0.0.0/4', ipv6: 'fdc7:9b1e:5ad2:7::/64' } as const;
 
+/** The addresses of a Vpc's router in {@link clientAliasRanges}. */
+export const clientAliasRouter = { ipv4: '240.0.0.1/4', ipv6: 'fdc7:9b1e:5ad2:7::1/64' } as const;
+
+/** The address on every service link at which OVN translates the relay ports of shared Services. */
+export const sharedRelayAddresses = { ipv4: '169.254.129.2', ipv6: 'fdc7:9b1e:5ad2:1::100' } as const;
+
 /** These contain the links between routers and nodes, and the source of a pod's packets to itself. */
 export const linkLocalAndInternal: readonly string[] = [
   '169.254.0.0/16',

@@ -22,6 +22,10 @@ export const balancerOptions = (protocol: Protocol): ReadonlyMap<string, string>
     hairpin_snat_ip: Object.values(hairpinAddresses).join(' '),
   });
 
+/** The load balancers that translate the relay ports of shared Services. Only the Vpc's service link has them. */
+export const relayGroupOf = (context: Northbound, vpc: string): Uuid =>
+  uuidOf(context, 'Load_Balancer_Group', `Vpc/${vpc}`, 'relays');
+
 /** The load balancers at the nodes' addresses. They have a group of their own, because only the switches of pods need them. */
 const doorGroupOf = (context: Northbound, vpc: string): Uuid =>
   uuidOf(context, 'Load_Balancer_Group', `NodeAccess/${vpc}`);

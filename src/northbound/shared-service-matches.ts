@@ -3,6 +3,7 @@
 import { defaultName } from '../api/index.ts';
 import { type PodSetFacts, podSetKey } from '../model/policies/pod-sets.ts';
 import { serviceLinkName } from '../model/port-names.ts';
+import type { Relay } from '../model/relays.ts';
 import { type Family, parseAddress } from '../net/address.ts';
 import { type Cidr, networkOfOne, overlaps, parseCidr, without } from '../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../net/internal-ranges.ts';
@@ -17,6 +18,10 @@ import { concerns } from './cluster-service-matches.ts';
 import type { MatchPeer, PolicyView, Traffic, TrafficMatch } from './policy-view.ts';
 import { ipOf } from './rows.ts';
 
+/** Matches the ports of one or more relays. */
+export const toRelayPorts = (relays: readonly Relay[]): string =>
+  `(${relays.map(({ protocol, relayPort }) => `${protocol.toLowerCase()}.dst == ${relayPort}`).join(' || ')})`;
+
 /**
  * For an egress rule in the default Vpc: the relay ports of the endpoints that the rule is about.
  * @param own the match for the subject's ports
@@ -27,15 +32,13 @@ export function relayMatches(view: PolicyView, traffic: Traffic, own: string): r
   return world.derive(sharingVpcs, '').flatMap((vpc) => {
     const link = world.derive(nodeLinkNumber, serviceLinkName(vpc));
     if (link === undefined) return [];
-    const relays = [...world.derive(relaysOf, vpc, 'sharedServices').values()].filter((relay) =>
-      concerns(view, traffic, relay.protocol, relay),
-    );
+    const relays = world
+      .derive(relaysOf, vpc, 'sharedServices')
+      .filter((relay) => concerns(view, traffic, relay.protocol, relay));
     return (['ipv4', 'ipv6'] as const).flatMap((family) => {
-      const ports = relays
-        .filter((relay) => relay.family === family)
-        .map(({ protocol, relayPort }) => `${protocol.toLowerCase()}.dst == ${relayPort}`);
-      if (ports.length === 0) return [];
-      const match = `${own} && ${ipOf(family)}.dst == ${cableOf(link).link[family]} && (${ports.join(' || ')})`;
+      const some = relays.filter((relay) => relay.family === family);
+      if (some.length === 0) return [];
+      const match = `${own} && ${ipOf(family)}.dst == ${cableOf(link).link[family]} && ${toRelayPorts(some)}`;
       return [{ name: `shared/${vpc}/${family}`, match }];
     });
   });

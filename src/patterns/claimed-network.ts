@@ -7,7 +7,7 @@ import { ClaimedTier, type ClaimedTierOptions } from './claimed-tier.ts';
 import { ExternalNetwork } from './external-network.ts';
 import { lazyList } from './lazy.ts';
 import { at, checkNoMore, refuse, shown } from './mistakes.ts';
-import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
+import { NetworkBase, type NetworkBaseProps, parseSelector, type ServiceSelection } from './network-base.ts';
 
 /** Pass these options to the constructor of {@link ClaimedNetwork}. */
 export interface ClaimedNetworkProps extends NetworkBaseProps {
@@ -44,6 +44,7 @@ export class ClaimedNetwork extends NetworkBase {
   readonly #external: string | undefined;
   readonly #peers = new Map<string, ClaimName>();
   readonly #shared = new Set<string>();
+  readonly #sharedSelectors = new Set<string>();
 
   /**
    * Creates the VpcClaim. The constructor also calls `enableChecks`, so `cdk8s synth` checks all your charts for network
@@ -62,6 +63,8 @@ export class ClaimedNetwork extends NetworkBase {
         peers: lazyList(() => sortedByName([...this.#peers.values()])),
         exposedServices: lazyList(() => [...this._exposed].sort()),
         sharedServices: lazyList(() => [...this.#shared].sort()),
+        exposedServiceSelectors: lazyList(() => [...this._exposedSelectors].sort().map(parseSelector)),
+        sharedServiceSelectors: lazyList(() => [...this.#sharedSelectors].sort().map(parseSelector)),
       },
     });
   }
@@ -88,6 +91,16 @@ export class ClaimedNetwork extends NetworkBase {
   shareService(service: string | IConstruct, ...extra: readonly unknown[]): void {
     checkNoMore('shareService', extra, 'Pass one Service. The VpcClass chooses the clients.');
     this.#shared.add(this._serviceName(service));
+  }
+
+  /**
+   * Works like `shareService` for all Services that have certain labels, including Services that are created later, such as those
+   * for cert-manager's HTTP-01 challenges.
+   */
+  shareServices(services: ServiceSelection): void;
+  shareServices(services: ServiceSelection, ...extra: readonly unknown[]): void {
+    checkNoMore('shareServices', extra, 'Pass one selector. The VpcClass chooses the clients.');
+    this.#sharedSelectors.add(this._serviceSelector('shareServices', services));
   }
 
   /**

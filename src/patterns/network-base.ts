@@ -4,11 +4,13 @@ import { Construct, type IConstruct } from 'constructs';
 import { enableChecks } from '../checks/index.ts';
 import { checkOptions } from '../checks/options.ts';
 import { settingsOf } from '../checks/settings.ts';
+import type { LabelSelector } from '../constructs/index.ts';
 import { validateOnce } from '../constructs/synthesis.ts';
+import { hasRequirements } from '../model/kubernetes/selector.ts';
 import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName } from './names.ts';
 import { serveNamespace } from './namespaces.ts';
-import { apiObjectOf } from './pod-selection.ts';
+import { apiObjectOf, ofLabels } from './pod-selection.ts';
 import { TierSelectors } from './tier-selectors.ts';
 
 /** The constructors of `Network` and `ClaimedNetwork` both accept these options. */
@@ -26,6 +28,12 @@ export interface NetworkBaseProps {
   readonly namespace?: string | IConstruct;
 }
 
+/**
+ * A `ServiceSelection` chooses Services of the network's namespace by their own labels. Pass a map such as `{ public: 'true' }`, a
+ * label selector, or `'all'`.
+ */
+export type ServiceSelection = Readonly<Record<string, string>> | LabelSelector | 'all';
+
 /** `NetworkBase` is the base class of {@link Network} and {@link ClaimedNetwork}. Do not extend this class directly. */
 export abstract class NetworkBase extends Construct {
   /** The name of the network, which is also the name of its Vpc or VpcClaim object. */
@@ -38,6 +46,8 @@ export abstract class NetworkBase extends Construct {
   readonly _selectors: TierSelectors;
   /** @internal The names of the exposed Services. */
   protected readonly _exposed = new Set<string>();
+  /** @internal The selectors of exposed Services, as JSON. */
+  protected readonly _exposedSelectors = new Set<string>();
 
   /** @internal */
   constructor(scope: Construct, id: string, props: NetworkBaseProps, ownOptions: readonly string[]) {
@@ -71,6 +81,25 @@ export abstract class NetworkBase extends Construct {
     this._exposed.add(this._serviceName(service));
   }
 
+  /**
+   * Works like `exposeService` for all Services of type NodePort or LoadBalancer that have certain labels, including Services that
+   * are created later.
+   */
+  exposeServices(services: ServiceSelection): void;
+  exposeServices(services: ServiceSelection, ...extra: readonly unknown[]): void {
+    checkNoMore('exposeServices', extra, 'Call it once for each selector.');
+    this._exposedSelectors.add(this._serviceSelector('exposeServices', services));
+  }
+
+  /** @internal A selection as the JSON of a label selector. */
+  protected _serviceSelector(method: string, services: ServiceSelection): string {
+    if (services === 'all') return '{}';
+    const refusal = (): never =>
+      refuse(this, `${method} takes labels such as { public: 'true' }, or 'all', but got ${shown(services)}.`);
+    const selector = ofLabels(this, services, refusal);
+    return hasRequirements(selector) ? JSON.stringify(selector) : refusal();
+  }
+
   /** @internal The name of a Service that the network exposes or shares. */
   protected _serviceName(service: string | IConstruct): string {
     if (typeof service === 'string') {
@@ -86,3 +115,6 @@ export abstract class NetworkBase extends Construct {
     );
   }
 }
+
+/** @internal */
+export const parseSelector = (json: string): LabelSelector => JSON.parse(json) as LabelSelector;

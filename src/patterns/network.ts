@@ -4,7 +4,14 @@ import type { Construct, IConstruct } from 'constructs';
 import { defaultName, defaultSubnetLabel, namespaceNameLabel } from '../api/group.ts';
 import { enableChecks } from '../checks/index.ts';
 import { checkOptions, listOf } from '../checks/options.ts';
-import { Gateway, type ServiceName, Vpc, VpcPeering, type VpcSpecProps } from '../constructs/index.ts';
+import {
+  Gateway,
+  type LabelSelector,
+  type ServiceName,
+  Vpc,
+  VpcPeering,
+  type VpcSpecProps,
+} from '../constructs/index.ts';
 import { formatCidr, overlaps } from '../net/cidr.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { ExternalNetwork } from './external-network.ts';
@@ -13,8 +20,8 @@ import { lazyList } from './lazy.ts';
 import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName, joinedName } from './names.ts';
 import { clusterScoped } from './namespaces.ts';
-import { NetworkBase, type NetworkBaseProps } from './network-base.ts';
-import { apiObjectOf } from './pod-selection.ts';
+import { NetworkBase, type NetworkBaseProps, parseSelector, type ServiceSelection } from './network-base.ts';
+import { apiObjectOf, ofLabels } from './pod-selection.ts';
 import { RangePlan } from './ranges.ts';
 import { Tier, type TierContext, type TierOptions } from './tier.ts';
 
@@ -42,6 +49,8 @@ export interface NetworkProps extends NetworkBaseProps {
    * network. Default: true.
    */
   readonly createNamespace?: boolean;
+  /** The labels of the nodes that serve the network's exposed Services, or a label selector for these nodes. Default: all nodes. */
+  readonly exposedNodes?: Readonly<Record<string, string>> | LabelSelector;
   /** The cluster's DNS Service, which every pod may use. Default: `kube-dns` in `kube-system`. */
   readonly dnsService?: ServiceName;
   /**
@@ -85,7 +94,9 @@ export class Network extends NetworkBase {
   /** The peerings, by the name of the other Vpc. */
   readonly #peerings = new Map<string, VpcPeering>();
   /** The client namespaces of each shared Service. */
-  readonly #shared = new Map<string, Set<string>>();
+  readonly #shared = new Map<string, string[]>();
+  /** The same for each selector of Services. */
+  readonly #sharedSelectors = new Map<string, string[]>();
 
   /**
    * Creates the Namespace, the Vpc and the Gateway. The constructor also calls `enableChecks`, so `cdk8s synth` checks all your
@@ -97,6 +108,7 @@ export class Network extends NetworkBase {
       'tierPrefixLength',
       'gateway',
       'createNamespace',
+      'exposedNodes',
       'dnsService',
       'clusterServices',
       'allowedPrivateCidrs',
@@ -161,11 +173,30 @@ export class Network extends NetworkBase {
    * `connections.allowFrom(Peer.namespace(name), port)`.
    */
   shareService(service: string | IConstruct, options: ShareOptions): void {
-    checkOptions(at(this, 'shareService'), options, ['namespaces']);
+    const namespaces = this.#clients('shareService', options);
+    getOrCreate(this.#shared, this._serviceName(service), () => []).push(...namespaces);
+  }
+
+  /**
+   * Works like `shareService` for all Services that have certain labels, including Services that are created later, such as those
+   * for cert-manager's HTTP-01 challenges.
+   */
+  shareServices(services: ServiceSelection, options: ShareOptions): void {
+    const namespaces = this.#clients('shareServices', options);
+    getOrCreate(this.#sharedSelectors, this._serviceSelector('shareServices', services), () => []).push(...namespaces);
+  }
+
+  #clients(method: string, options: ShareOptions): readonly string[] {
+    checkOptions(at(this, method), options, ['namespaces']);
     const namespaces = listOf(options.namespaces).map((name) => checkedName(this, 'A namespace', name));
-    if (namespaces.length === 0) refuse(this, "shareService needs clients, for example { namespaces: ['ingress'] }.");
-    const clients = getOrCreate(this.#shared, this._serviceName(service), () => new Set());
-    for (const name of namespaces) clients.add(name);
+    if (namespaces.length === 0) refuse(this, `${method} needs clients, for example { namespaces: ['ingress'] }.`);
+    return namespaces;
+  }
+
+  #exposedNodes({ exposedNodes }: NetworkProps): LabelSelector {
+    return ofLabels(this, exposedNodes, () =>
+      refuse(this, `The option exposedNodes takes labels such as { role: 'ingress' }, but is ${shown(exposedNodes)}.`),
+    );
   }
 
   #vpcSpec(props: NetworkProps): VpcSpecProps {
@@ -174,12 +205,19 @@ export class Network extends NetworkBase {
       clusterServices: this.#clusterServices(props),
       allowedPrivateCidrs: lazyList(() => listOf(props.allowedPrivateCidrs)),
       exposedServices: lazyList(() => [...this._exposed].sort().map((name) => ({ namespace, name }))),
+      exposedServiceSelectors: lazyList(() =>
+        [...this._exposedSelectors].sort().map((json) => ({ namespace, serviceSelector: parseSelector(json) })),
+      ),
+      ...(props.exposedNodes !== undefined && { exposedNodeSelector: this.#exposedNodes(props) }),
       sharedServices: lazyList(() =>
-        [...this.#shared.keys()].sort().map((name) => {
-          const values = [...this.#shared.get(name)!].sort();
-          const matchExpressions = [{ key: namespaceNameLabel, operator: 'In' as const, values }];
-          return { namespace, name, namespaceSelector: { matchExpressions } };
-        }),
+        withClients(this.#shared).map(([name, namespaceSelector]) => ({ namespace, name, namespaceSelector })),
+      ),
+      sharedServiceSelectors: lazyList(() =>
+        withClients(this.#sharedSelectors).map(([json, namespaceSelector]) => ({
+          namespace,
+          serviceSelector: parseSelector(json),
+          namespaceSelector,
+        })),
       ),
     };
   }
@@ -217,3 +255,10 @@ export class Network extends NetworkBase {
     return [...services.values()];
   }
 }
+
+/** The keys in order, each with the selector for its client namespaces. */
+const withClients = (shared: ReadonlyMap<string, readonly string[]>): readonly (readonly [string, LabelSelector])[] =>
+  [...shared.keys()].sort().map((key) => {
+    const values = [...new Set(shared.get(key))].sort();
+    return [key, { matchExpressions: [{ key: namespaceNameLabel, operator: 'In', values }] }];
+  });

@@ -51,15 +51,20 @@ function refuseSource(tier: IConstruct, source: unknown): never {
   refuse(tier, `The option pods takes labels such as { app: 'web' }, workloads or 'others', but is ${shown(source)}.`);
 }
 
-function ofLabels(tier: IConstruct, source: unknown): LabelSelector {
-  if (!isPlainObject(source)) refuseSource(tier, source);
+/** @internal Labels or a label selector as a selector. */
+export function ofLabels(
+  tier: IConstruct,
+  source: unknown,
+  refusal: () => never = () => refuseSource(tier, source),
+): LabelSelector {
+  if (!isPlainObject(source)) refusal();
   const isSelector = 'matchLabels' in source || 'matchExpressions' in source;
   const selector = (isSelector ? source : { matchLabels: source }) as LabelSelector;
   checkOptions(at(tier, 'A label selector'), selector, ['matchLabels', 'matchExpressions']);
   const { matchLabels = {}, matchExpressions = [] } = selector;
   // cdk8s drops an undefined value, and the selector would then match more pods than its author meant.
   const hasTexts = isPlainObject(matchLabels) && Object.values(matchLabels).every((value) => typeof value === 'string');
-  if (!hasTexts || !Array.isArray(matchExpressions)) refuseSource(tier, source);
+  if (!hasTexts || !Array.isArray(matchExpressions)) refusal();
   return JSON.parse(JSON.stringify(selector)) as LabelSelector;
 }
 

@@ -4,17 +4,24 @@ import type { Inputs } from '../model/facts.ts';
 import { hasFeature } from '../model/role.ts';
 import type { World } from '../store/store.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
+import { exposingNodes } from '../topology/addressing/service-links.ts';
 import { egressOfInterface } from '../topology/egress/egress-paths.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
 import { clientNamespacesOf } from '../topology/services/shared-services.ts';
 import { ipsOfPod } from './private-cloud.ts';
 
-/** How clients outside of its Vpc reach a Service, as phrases that follow "is reached". */
-export function openingsOfService(world: World<Inputs>, key: string): readonly string[] {
+/**
+ * How clients outside of its Vpc reach a Service, as phrases that follow "is reached".
+ * @param namesNodes whether each node gets a phrase even if all nodes serve the Service
+ */
+export function openingsOfService(world: World<Inputs>, key: string, namesNodes = false): readonly string[] {
   const sharing = listingVpcOf(world, key, 'sharedServices');
   const namespaces = sharing === undefined ? [] : clientNamespacesOf(world, sharing, key);
+  const exposing = listingVpcOf(world, key, 'exposedServices');
+  const nodes =
+    exposing === undefined ? [] : (exposingNodes(world, exposing) ?? (namesNodes ? world.all('Node') : undefined));
   return [
-    ...(listingVpcOf(world, key, 'exposedServices') === undefined ? [] : ['from outside through the nodes']),
+    ...(nodes?.map((node) => `from outside through node ${node}`) ?? ['from outside through the nodes']),
     ...namespaces.map((namespace) => `from namespace ${namespace} in Vpc default`),
   ];
 }

@@ -5,6 +5,7 @@ import type { ServiceSpec } from '../manifests/server/service.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { keyOf } from '../model/meta.ts';
+import { entriesFor, entriesOf, requestedServices, selectorFields } from '../model/service-entries.ts';
 import { addressIn, mentionsIn } from '../preview/plan/reach-probes.ts';
 import { partyPodOf, policyVerdict } from '../preview/policy-verdict.ts';
 import { cloudUseOf } from '../preview/private-cloud.ts';
@@ -35,27 +36,40 @@ function hasTargetPort(simulation: Simulation, key: string, pod: PlacedPod, traf
   });
 }
 
+/** The keys of the Services in one list of a Vpc. A selector that matches none in the App is for Services that another tool creates. */
+function mayBeListed({ world }: Simulation, vpc: string, field: keyof typeof selectorFields): readonly string[] {
+  const requested = requestedServices(world, vpc, field);
+  const matching = new Set(requested.flatMap((key) => entriesFor(world, vpc, field, key)));
+  const unmatched = entriesOf(world.get('Vpc', vpc)?.spec, field).filter((entry) => !matching.has(entry));
+  return [
+    ...requested.filter((key) => field === 'sharedServices' || world.get('Service', key)?.type !== 'ClusterIP'),
+    ...unmatched.map(({ namespace }) => `${namespace}/(selected by ${selectorFields[field]})`),
+  ];
+}
+
 /** The keys of the Services that hosts outside may use to reach the pods of a Vpc. */
 function publicServices(simulation: Simulation, vpc: string): readonly string[] {
   const { world } = simulation;
   const isPublic = ({ type, externalIPs }: ServiceSpec): boolean =>
     type === 'LoadBalancer' || externalIPs !== undefined || (type === 'NodePort' && world.derive(hasNodePorts, vpc));
-  const { exposedServices = [], servicesForNodes = [] } = world.get('Vpc', vpc)!.spec;
+  const { servicesForNodes = [] } = world.get('Vpc', vpc)!.spec;
   return [
-    ...[...exposedServices, ...servicesForNodes].map(keyOf),
+    ...mayBeListed(simulation, vpc, 'exposedServices'),
+    ...servicesForNodes.map(keyOf),
     ...world.all('Service').filter((key) => isPublic(specOf(simulation, key))),
   ];
 }
 
 /** The keys of the Services of another Vpc that nodes forward a pod's connections to. */
-function forwardedServices({ world }: Simulation, client: PlacedPod, server: PlacedPod): readonly string[] {
+function forwardedServices(simulation: Simulation, client: PlacedPod, server: PlacedPod): readonly string[] {
+  const { world } = simulation;
   if (client.vpc === server.vpc) return [];
-  const { sharedServices = [], servicesForNodes = [] } = world.get('Vpc', server.vpc)!.spec;
+  const { servicesForNodes = [] } = world.get('Vpc', server.vpc)!.spec;
   return [
-    ...listedServices(world, client.vpc),
-    ...(client.vpc === defaultName ? sharedServices : []),
-    ...(world.derive(hasNodePorts, client.vpc) ? servicesForNodes : []),
-  ].map(keyOf);
+    ...listedServices(world, client.vpc).map(keyOf),
+    ...(client.vpc === defaultName ? mayBeListed(simulation, server.vpc, 'sharedServices') : []),
+    ...(world.derive(hasNodePorts, client.vpc) ? servicesForNodes.map(keyOf) : []),
+  ];
 }
 
 /** A Service or host port that leads to the server. The server's policies do not settle the question, because they may see the client under another address. */

@@ -621,6 +621,146 @@ spec:
                   x-kubernetes-list-map-keys:
                     - namespace
                     - name
+                exposedServiceSelectors:
+                  type: array
+                  description: Exposes Services by their labels, in addition to those that exposedServices names. A selector skips Services that have no NodePorts or load balancer, or that have endpoints outside this Vpc.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: Services of one namespace.
+                    properties:
+                      namespace:
+                        type: string
+                        description: The namespace of the Services.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      serviceSelector:
+                        type: object
+                        description: Selects Services by their own labels. An empty selector selects all Services of the namespace.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                    required:
+                      - namespace
+                      - serviceSelector
+                  x-kubernetes-list-type: atomic
+                exposedNodeSelector:
+                  type: object
+                  description: Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+                  properties:
+                    matchLabels:
+                      type: object
+                      description: Labels that an object must have with exactly these values.
+                      maxProperties: 32
+                      additionalProperties:
+                        type: string
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                            message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                      x-kubernetes-validations:
+                        - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                          message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                    matchExpressions:
+                      type: array
+                      description: Conditions that an object's labels must all meet.
+                      maxItems: 16
+                      items:
+                        type: object
+                        description: One condition on one label.
+                        properties:
+                          key:
+                            type: string
+                            description: The label's key.
+                            maxLength: 317
+                            x-kubernetes-validations:
+                              - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          operator:
+                            type: string
+                            description: How the label's value relates to the values.
+                            enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                          values:
+                            type: array
+                            description: The values for the operators In and NotIn. Omit them for other operators.
+                            maxItems: 32
+                            items:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-list-type: atomic
+                        required:
+                          - key
+                          - operator
+                        x-kubernetes-validations:
+                          - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                            message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                          - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                            message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                      x-kubernetes-list-type: atomic
                 sharedServices:
                   type: array
                   description: Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
@@ -713,6 +853,147 @@ spec:
                   x-kubernetes-list-map-keys:
                     - namespace
                     - name
+                sharedServiceSelectors:
+                  type: array
+                  description: Shares Services by their labels, in addition to those that sharedServices names. A selector skips Services that have no ClusterIP, or that have endpoints outside this Vpc. If several entries match a Service, the clients of all these entries may connect.
+                  maxItems: 8
+                  items:
+                    type: object
+                    description: Services of one namespace, and their clients.
+                    properties:
+                      namespace:
+                        type: string
+                        description: The namespace of the Services.
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+                            message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
+                            messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
+                      serviceSelector:
+                        type: object
+                        description: Selects Services by their own labels. An empty selector selects all Services of the namespace.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      namespaceSelector:
+                        type: object
+                        description: Selects the namespaces whose pods may connect to these Services. The connecting pods must run in the cluster's default Vpc.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                    required:
+                      - namespace
+                      - serviceSelector
+                      - namespaceSelector
+                  x-kubernetes-list-type: atomic
                 allowedPrivateCidrs:
                   type: array
                   description: Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
@@ -879,20 +1160,23 @@ spec:
                   x-kubernetes-list-type: atomic
                 exposedServices:
                   type: array
-                  description: The Services from spec.exposedServices that are currently exposed to external clients, each as namespace/name.
-                  maxItems: 64
+                  description: The Services from spec.exposedServices and spec.exposedServiceSelectors that are currently exposed to external clients, each as namespace/name.
+                  maxItems: 320
                   items:
                     type: string
                     maxLength: 127
                   x-kubernetes-list-type: atomic
                 sharedServices:
                   type: array
-                  description: The Services from spec.sharedServices that are currently shared with the cluster's default Vpc, each as namespace/name.
-                  maxItems: 16
+                  description: The Services from spec.sharedServices and spec.sharedServiceSelectors that are currently shared with the cluster's default Vpc, each as namespace/name.
+                  maxItems: 272
                   items:
                     type: string
                     maxLength: 127
                   x-kubernetes-list-type: atomic
+                forwardsSharedServices:
+                  type: boolean
+                  description: True if OVN forwards the connections of shared Services from the clients' nodes to the endpoints. Controllers of older releases do not set this up. Without this field, the Subnetes agents on the nodes forward these connections themselves.
                 nodeGateways:
                   type: array
                   description: The Gateways of this Vpc that set external.nodeAddress. Such a Gateway uses its node's address as the source of outgoing traffic. Each agent reads this list to learn which of these Gateways to set up on its node.
@@ -3836,6 +4120,66 @@ spec:
                           - rule: "!isCIDR(self) || string(cidr(self)) == self"
                             message: "is not in canonical form: write it in lower case and as short as possible, for example fd00:10:1::/64 instead of FD00:0010:1:0::/64"
                       x-kubernetes-list-type: set
+                    exposedNodeSelector:
+                      type: object
+                      description: Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+                      properties:
+                        matchLabels:
+                          type: object
+                          description: Labels that an object must have with exactly these values.
+                          maxProperties: 32
+                          additionalProperties:
+                            type: string
+                            maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                          x-kubernetes-validations:
+                            - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                              message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                        matchExpressions:
+                          type: array
+                          description: Conditions that an object's labels must all meet.
+                          maxItems: 16
+                          items:
+                            type: object
+                            description: One condition on one label.
+                            properties:
+                              key:
+                                type: string
+                                description: The label's key.
+                                maxLength: 317
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                    message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                              operator:
+                                type: string
+                                description: How the label's value relates to the values.
+                                enum:
+                                  - In
+                                  - NotIn
+                                  - Exists
+                                  - DoesNotExist
+                              values:
+                                type: array
+                                description: The values for the operators In and NotIn. Omit them for other operators.
+                                maxItems: 32
+                                items:
+                                  type: string
+                                  maxLength: 63
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                      message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                x-kubernetes-list-type: atomic
+                            required:
+                              - key
+                              - operator
+                            x-kubernetes-validations:
+                              - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                              - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                          x-kubernetes-list-type: atomic
                     connectionsPerNode:
                       type: integer
                       description: The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
@@ -4252,14 +4596,14 @@ spec:
                       description: "Permits a team's pods to reach external networks with their node's address. To use this permission, the team sets egress: Nodes for a Subnet in its VpcClaim."
                     exposedServices:
                       type: boolean
-                      description: Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
+                      description: Permits a team to make its Services reachable at their NodePorts, with spec.exposedServices or spec.exposedServiceSelectors of its VpcClaim.
                     sharedServices:
                       type: object
-                      description: Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
+                      description: Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team chooses these Services in spec.sharedServices or spec.sharedServiceSelectors of its VpcClaim.
                       properties:
                         namespaceSelector:
                           type: object
-                          description: Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
+                          description: Selects the namespaces whose pods may connect to the Services that a team shares in its VpcClaim. The connecting pods must run in the cluster's default Vpc.
                           properties:
                             matchLabels:
                               type: object
@@ -4887,6 +5231,136 @@ spec:
                         message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
                         messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                   x-kubernetes-list-type: set
+                exposedServiceSelectors:
+                  type: array
+                  description: Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+                  maxItems: 4
+                  items:
+                    type: object
+                    description: Selects objects by their labels; an empty selector selects all.
+                    properties:
+                      matchLabels:
+                        type: object
+                        description: Labels that an object must have with exactly these values.
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                              message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                        x-kubernetes-validations:
+                          - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                            message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                      matchExpressions:
+                        type: array
+                        description: Conditions that an object's labels must all meet.
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: One condition on one label.
+                          properties:
+                            key:
+                              type: string
+                              description: The label's key.
+                              maxLength: 317
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                  message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            operator:
+                              type: string
+                              description: How the label's value relates to the values.
+                              enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
+                            values:
+                              type: array
+                              description: The values for the operators In and NotIn. Omit them for other operators.
+                              maxItems: 32
+                              items:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-list-type: atomic
+                          required:
+                            - key
+                            - operator
+                          x-kubernetes-validations:
+                            - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                              message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                            - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                              message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                        x-kubernetes-list-type: atomic
+                  x-kubernetes-list-type: atomic
+                sharedServiceSelectors:
+                  type: array
+                  description: Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+                  maxItems: 4
+                  items:
+                    type: object
+                    description: Selects objects by their labels; an empty selector selects all.
+                    properties:
+                      matchLabels:
+                        type: object
+                        description: Labels that an object must have with exactly these values.
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          maxLength: 63
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                              message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                        x-kubernetes-validations:
+                          - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                            message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                      matchExpressions:
+                        type: array
+                        description: Conditions that an object's labels must all meet.
+                        maxItems: 16
+                        items:
+                          type: object
+                          description: One condition on one label.
+                          properties:
+                            key:
+                              type: string
+                              description: The label's key.
+                              maxLength: 317
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                  message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                            operator:
+                              type: string
+                              description: How the label's value relates to the values.
+                              enum:
+                                - In
+                                - NotIn
+                                - Exists
+                                - DoesNotExist
+                            values:
+                              type: array
+                              description: The values for the operators In and NotIn. Omit them for other operators.
+                              maxItems: 32
+                              items:
+                                type: string
+                                maxLength: 63
+                                x-kubernetes-validations:
+                                  - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                    message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                              x-kubernetes-list-type: atomic
+                          required:
+                            - key
+                            - operator
+                          x-kubernetes-validations:
+                            - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                              message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                            - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                              message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                        x-kubernetes-list-type: atomic
+                  x-kubernetes-list-type: atomic
                 sharedServices:
                   type: array
                   description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
@@ -5475,6 +5949,136 @@ spec:
                             message: "is not a name: write lower-case letters, digits and dashes, for example team-a"
                             messageExpression: "self.contains('/') ? \"has a slash: write the name alone, without a kind or a namespace before it\" : self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$') ? 'has capital letters, which names do not have: write ' + self.lowerAscii() : \"is not a name: write lower-case letters, digits and dashes, for example team-a\""
                       x-kubernetes-list-type: set
+                    exposedServiceSelectors:
+                      type: array
+                      description: Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+                      maxItems: 4
+                      items:
+                        type: object
+                        description: Selects objects by their labels; an empty selector selects all.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      x-kubernetes-list-type: atomic
+                    sharedServiceSelectors:
+                      type: array
+                      description: Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+                      maxItems: 4
+                      items:
+                        type: object
+                        description: Selects objects by their labels; an empty selector selects all.
+                        properties:
+                          matchLabels:
+                            type: object
+                            description: Labels that an object must have with exactly these values.
+                            maxProperties: 32
+                            additionalProperties:
+                              type: string
+                              maxLength: 63
+                              x-kubernetes-validations:
+                                - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                  message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                            x-kubernetes-validations:
+                              - rule: self.all(k, k.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$'))
+                                message: "has a key that no label can have: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                          matchExpressions:
+                            type: array
+                            description: Conditions that an object's labels must all meet.
+                            maxItems: 16
+                            items:
+                              type: object
+                              description: One condition on one label.
+                              properties:
+                                key:
+                                  type: string
+                                  description: The label's key.
+                                  maxLength: 317
+                                  x-kubernetes-validations:
+                                    - rule: self.matches('^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
+                                      message: "is not a label key: write NAME or PREFIX/NAME, for example app or app.kubernetes.io/name"
+                                operator:
+                                  type: string
+                                  description: How the label's value relates to the values.
+                                  enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                values:
+                                  type: array
+                                  description: The values for the operators In and NotIn. Omit them for other operators.
+                                  maxItems: 32
+                                  items:
+                                    type: string
+                                    maxLength: 63
+                                    x-kubernetes-validations:
+                                      - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')
+                                        message: "is not a label value: write at most 63 letters, digits, dashes, dots and underscores, for example web"
+                                  x-kubernetes-list-type: atomic
+                              required:
+                                - key
+                                - operator
+                              x-kubernetes-validations:
+                                - rule: "!(self.operator in ['In', 'NotIn']) || (has(self.values) && self.values.size() > 0)"
+                                  message: "has no values, which In and NotIn need: add values, or write Exists or DoesNotExist"
+                                - rule: self.operator in ['In', 'NotIn'] || !has(self.values) || self.values.size() == 0
+                                  message: "has values, which Exists and DoesNotExist do not use: remove values, or write In or NotIn"
+                            x-kubernetes-list-type: atomic
+                      x-kubernetes-list-type: atomic
                     sharedServices:
                       type: array
                       description: Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.

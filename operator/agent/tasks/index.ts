@@ -19,6 +19,7 @@ import { neighbourTables } from './neighbour-tables.ts';
 import { outsideBytes } from './outside-bytes.ts';
 import { podMtu } from './pod-mtu.ts';
 import { pods } from './pods.ts';
+import { recentRelays } from './recent-relays.ts';
 import { reportDeadline } from './report-deadline.ts';
 import { routeRescue } from './route-rescue.ts';
 import { routedGateways } from './routed-gateways.ts';
@@ -44,6 +45,7 @@ export const tasks: readonly ((core: Core) => Task)[] = [
   gateways,
   routedGateways,
   services,
+  recentRelays,
   staleConnectionAttempts,
   divertedConnections,
   staleMasquerading,

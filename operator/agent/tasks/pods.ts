@@ -6,7 +6,7 @@ import { podFlows } from '../../../src/node/egress/node-egress.ts';
 import { routesOfSandbox } from '../../../src/node/egress/pod-routes.ts';
 import { local } from '../../../src/node/facts.ts';
 import { switchedDatapath } from '../../../src/node/host/dpdk.ts';
-import { vpcOfPod } from '../../../src/node/node-links/node-links.ts';
+import { linksOfClient, vpcOfPod } from '../../../src/node/node-links/node-links.ts';
 import { clusterDestinations } from '../../../src/node/pods/beside.ts';
 import { sandboxKey } from '../../../src/node/pods/sandbox.ts';
 import { ipOfSandbox, isMigrationTarget, mayBeKnownOtherwise } from '../../../src/node/pods/sandbox-ip.ts';
@@ -166,7 +166,8 @@ function addressChecks({ store, facts, followed, database, log }: Core): Address
 }
 
 /** Resolves when the containers of a pod may use an interface whose port is in place. */
-async function prepare({ store, ports, kernel, host }: Core, sandbox: Sandbox): Promise<void> {
+async function prepare(core: Core, sandbox: Sandbox): Promise<void> {
+  const { store, ports, kernel, host } = core;
   // The node may have switched during this ADD.
   if (switchedDatapath(store.world.get('OpenVSwitch', local))) await refitPodLink(sandbox, host.facts.datapath);
   // ovs-vswitchd has just removed the qdisc, and the pod's other interfaces may have got a routing table of their own only now.
@@ -175,17 +176,28 @@ async function prepare({ store, ports, kernel, host }: Core, sandbox: Sandbox): 
     `ceilings/${sandboxKey(sandbox)}`,
     ...all.flatMap((each) => ['pod-routes', 'encrypted-mtu'].map((feature) => `${feature}/${sandboxKey(each)}`)),
   ];
-  const problems = await kernel.check(owners).catch(() => {
-    throw new CniError(cniCodes.tryAgainLater, 'the Subnetes agent on this node is stopping');
-  });
+  const problems = await kernel.check(owners).catch(refuseWhileStopping);
   const problem = problems.find((each) => !lacksTbf(each));
   if (problem !== undefined) throw new CniError(cniCodes.ioFailure, problem);
   const isRouted = (routesOfSandbox(store.world, sandbox) ?? []).length > 0;
   if (isRouted || mayBeKnownOtherwise(store.world, sandbox)) await announce(sandbox);
   // Once for all interfaces of a pod: the CNI plugin does not wait for longer.
-  if (sandbox.ifname === mainInterface) await kernel.routers.ready(vpcOfPod(store.world, sandbox.pod));
+  if (sandbox.ifname === mainInterface)
+    await Promise.all([kernel.routers.ready(vpcOfPod(store.world, sandbox.pod)), awaitSharedServices(core, sandbox)]);
   else if (!hasFeature(store.world, 'mainInterface')) {
     const subnet = store.world.get('IP', ipOfSandbox(sandbox))?.spec.subnet ?? '';
     await kernel.routers.ready(store.world.get('Subnet', subnet)?.spec.vpc ?? '', ADD_LIMIT_MS / 4);
   }
+}
+
+/** Resolves when the node's tables have the alias of a client of shared Services, and its service links work. */
+async function awaitSharedServices({ store, node, kernel }: Core, { pod }: Sandbox): Promise<void> {
+  const links = linksOfClient(store.world, node, `${pod.namespace}/${pod.name}`);
+  if (links.length === 0) return;
+  await kernel.settled(`node-links/${links[0]}`).catch(refuseWhileStopping);
+  await Promise.all(links.map((link) => kernel.routers.ready(link)));
+}
+
+function refuseWhileStopping(): never {
+  throw new CniError(cniCodes.tryAgainLater, 'the Subnetes agent on this node is stopping');
 }

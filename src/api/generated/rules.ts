@@ -267,17 +267,21 @@ const tree27: RuleTree = { fields: { namespaceSelector: tree25, podSelector: tre
 const tree28: RuleTree = { items: tree27 };
 const tree29: RuleTree = { items: tree16 };
 const tree30: RuleTree = { nullHint: true, fields: { clients: tree28, subnets: tree29 } };
-const tree31: RuleTree = { fields: { namespace: tree16, name: tree16, namespaceSelector: tree25 } };
-const tree32: RuleTree = {
+const tree31: RuleTree = { fields: { namespace: tree16, serviceSelector: tree25 } };
+const tree32: RuleTree = { items: tree31 };
+const tree33: RuleTree = { fields: { namespace: tree16, name: tree16, namespaceSelector: tree25 } };
+const tree34: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.namespace == a.namespace && b.name == a.name))',
       message: 'holds two entries with the same namespace and name: give each its own',
     },
   ],
-  items: tree31,
+  items: tree33,
 };
-const tree33: RuleTree = {
+const tree35: RuleTree = { fields: { namespace: tree16, serviceSelector: tree25, namespaceSelector: tree25 } };
+const tree36: RuleTree = { items: tree35 };
+const tree37: RuleTree = {
   fields: {
     nodeAttachment: tree4,
     staticRoutes: tree10,
@@ -286,11 +290,14 @@ const tree33: RuleTree = {
     servicesForNodes: tree18,
     platformAccess: tree30,
     exposedServices: tree18,
-    sharedServices: tree32,
+    exposedServiceSelectors: tree32,
+    exposedNodeSelector: tree26,
+    sharedServices: tree34,
+    sharedServiceSelectors: tree36,
     allowedPrivateCidrs: tree11,
   },
 };
-const tree34: RuleTree = {
+const tree38: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -301,7 +308,7 @@ const tree34: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create a new VpcPeering" }],
 };
-const tree35: RuleTree = {
+const tree39: RuleTree = {
   rules: [
     {
       rule: 'has(self.cluster) || self.vpc != self.peer',
@@ -325,9 +332,9 @@ const tree35: RuleTree = {
       message: "can't be added or removed: create a new VpcPeering",
     },
   ],
-  fields: { vpc: tree34, peer: tree34, cluster: tree34, cidrs: tree11, peerCidrs: tree11 },
+  fields: { vpc: tree38, peer: tree38, cluster: tree38, cidrs: tree11, peerCidrs: tree11 },
 };
-const tree36: RuleTree = {
+const tree40: RuleTree = {
   rules: [
     {
       rule: "self.matches('^https://[^/?#@ ]+(/[^?# ]*)?$')",
@@ -336,7 +343,7 @@ const tree36: RuleTree = {
     },
   ],
 };
-const tree37: RuleTree = {
+const tree41: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -346,16 +353,16 @@ const tree37: RuleTree = {
     },
   ],
 };
-const tree38: RuleTree = {
+const tree42: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds a node twice: write each once' }],
-  items: tree37,
+  items: tree41,
 };
-const tree39: RuleTree = { fields: { nodeSelector: tree26, preferredNodes: tree38 } };
-const tree40: RuleTree = { fields: { server: tree36, secret: tree37, placement: tree39 } };
-const tree41: RuleTree = {
+const tree43: RuleTree = { fields: { nodeSelector: tree26, preferredNodes: tree42 } };
+const tree44: RuleTree = { fields: { server: tree40, secret: tree41, placement: tree43 } };
+const tree45: RuleTree = {
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Subnet of the other type" }],
 };
-const tree42: RuleTree = {
+const tree46: RuleTree = {
   rules: [
     {
       rule: 'isIP(self)',
@@ -375,17 +382,17 @@ const tree42: RuleTree = {
     },
   ],
 };
-const tree43: RuleTree = {
+const tree47: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(g, isIP(g)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree42,
+  items: tree46,
 };
-const tree44: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree43 } };
-const tree45: RuleTree = {
+const tree48: RuleTree = { nullHint: true, fields: { providerNetwork: tree16, routerAddresses: tree47 } };
+const tree49: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family() != cidr(self[1]).ip().family()',
@@ -395,7 +402,7 @@ const tree45: RuleTree = {
   ],
   items: tree1,
 };
-const tree46: RuleTree = {
+const tree50: RuleTree = {
   rules: [
     {
       rule: "self.all(g, !g.matches('^[a-z][a-z0-9-]*$'))",
@@ -406,9 +413,9 @@ const tree46: RuleTree = {
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 gateway',
     },
   ],
-  items: tree42,
+  items: tree46,
 };
-const tree47: RuleTree = {
+const tree51: RuleTree = {
   rules: [
     {
       rule: "self.split('-').size() <= 2 && self.split('-').all(a, isIP(a))",
@@ -436,26 +443,26 @@ const tree47: RuleTree = {
     },
   ],
 };
-const tree48: RuleTree = { items: tree47 };
-const tree49: RuleTree = {
+const tree52: RuleTree = { items: tree51 };
+const tree53: RuleTree = {
   rules: [
     {
       rule: 'has(self.namespaceSelector) || has(self.podSelector)',
       message: 'selects no pods: add namespaceSelector, podSelector or both; to keep addresses unused, use excludes',
     },
   ],
-  fields: { name: tree5, ranges: tree48, namespaceSelector: tree26, podSelector: tree26 },
+  fields: { name: tree5, ranges: tree52, namespaceSelector: tree26, podSelector: tree26 },
 };
-const tree50: RuleTree = {
+const tree54: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'contains two pools with the same name: give each pool its own name',
     },
   ],
-  items: tree49,
+  items: tree53,
 };
-const tree51: RuleTree = {
+const tree55: RuleTree = {
   rules: [
     {
       rule: "self.from != 'Selector' || has(self.selector)",
@@ -468,9 +475,9 @@ const tree51: RuleTree = {
   ],
   fields: { selector: tree26 },
 };
-const tree52: RuleTree = { nullHint: true, fields: { namespaceSelector: tree25 } };
-const tree53: RuleTree = { nullHint: true };
-const tree54: RuleTree = {
+const tree56: RuleTree = { nullHint: true, fields: { namespaceSelector: tree25 } };
+const tree57: RuleTree = { nullHint: true };
+const tree58: RuleTree = {
   rules: [
     {
       rule: "self.matches('^([1-9][0-9]{3,11}|[1-9][0-9]{0,8}k|[1-9][0-9]{0,5}M|[1-9][0-9]{0,2}G)$')",
@@ -481,18 +488,18 @@ const tree54: RuleTree = {
     },
   ],
 };
-const tree55: RuleTree = { nullHint: true, fields: { rate: tree54, burst: tree54 } };
-const tree56: RuleTree = { fields: { ingress: tree55, egress: tree55 } };
-const tree57: RuleTree = {
+const tree59: RuleTree = { nullHint: true, fields: { rate: tree58, burst: tree58 } };
+const tree60: RuleTree = { fields: { ingress: tree59, egress: tree59 } };
+const tree61: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
       message: 'holds two addresses of one family: write at most one IPv4 and one IPv6 address',
     },
   ],
-  items: tree42,
+  items: tree46,
 };
-const tree58: RuleTree = {
+const tree62: RuleTree = {
   rules: [
     {
       rule: "self.mode != 'Centralized' || has(self.gateways)",
@@ -512,9 +519,9 @@ const tree58: RuleTree = {
         'snatExceptions belong to snat: Enabled and a mode in which packets leave: change those, or remove snatExceptions',
     },
   ],
-  fields: { gateways: tree29, snatAddresses: tree57, snatExceptions: tree11 },
+  fields: { gateways: tree29, snatAddresses: tree61, snatExceptions: tree11 },
 };
-const tree59: RuleTree = {
+const tree63: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != has(self.cidr)',
@@ -523,17 +530,17 @@ const tree59: RuleTree = {
   ],
   fields: { subnet: tree16, cidr: tree6, ports: tree13 },
 };
-const tree60: RuleTree = { items: tree59 };
-const tree61: RuleTree = {
+const tree64: RuleTree = { items: tree63 };
+const tree65: RuleTree = {
   rules: [
     {
       rule: "self.mode == 'Private' || !has(self.allowFrom) || self.allowFrom.size() == 0",
       message: 'allowFrom belongs to mode: Private only: write mode: Private, or remove allowFrom',
     },
   ],
-  fields: { allowFrom: tree60 },
+  fields: { allowFrom: tree64 },
 };
-const tree62: RuleTree = {
+const tree66: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')",
@@ -544,9 +551,9 @@ const tree62: RuleTree = {
     },
   ],
 };
-const tree63: RuleTree = { items: tree62 };
-const tree64: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree63, ntpServers: tree8 } };
-const tree65: RuleTree = {
+const tree67: RuleTree = { items: tree66 };
+const tree68: RuleTree = { fields: { dnsServers: tree8, searchDomains: tree67, ntpServers: tree8 } };
+const tree69: RuleTree = {
   rules: [
     {
       rule: '!has(self.minIntervalSeconds) || (has(self.maxIntervalSeconds) ? self.minIntervalSeconds * 4 <= self.maxIntervalSeconds * 3 : self.minIntervalSeconds <= 450)',
@@ -555,7 +562,7 @@ const tree65: RuleTree = {
     },
   ],
 };
-const tree66: RuleTree = {
+const tree70: RuleTree = {
   rules: [
     {
       rule: "self.cidrs.size() > 0 || self.type == 'Unmanaged'",
@@ -670,27 +677,27 @@ const tree66: RuleTree = {
     },
   ],
   fields: {
-    type: tree41,
+    type: tree45,
     vpc: tree16,
-    physical: tree44,
-    cidrs: tree45,
-    gateways: tree46,
-    excludes: tree48,
-    pools: tree50,
+    physical: tree48,
+    cidrs: tree49,
+    gateways: tree50,
+    excludes: tree52,
+    pools: tree54,
     namespaceSelector: tree26,
     podSelector: tree26,
-    allowedNamespaces: tree51,
-    virtualIPs: tree52,
-    limits: tree53,
-    qos: tree56,
-    egress: tree58,
-    isolation: tree61,
-    dhcp: tree64,
-    evpn: tree53,
-    routerAdvertisements: tree65,
+    allowedNamespaces: tree55,
+    virtualIPs: tree56,
+    limits: tree57,
+    qos: tree60,
+    egress: tree62,
+    isolation: tree65,
+    dhcp: tree68,
+    evpn: tree57,
+    routerAdvertisements: tree69,
   },
 };
-const tree67: RuleTree = {
+const tree71: RuleTree = {
   rules: [
     {
       rule: "!isCIDR(self.cidr) || (self.prefixLength >= cidr(self.cidr).prefixLength() && (self.cidr.contains(':') || self.prefixLength <= 29))",
@@ -700,7 +707,7 @@ const tree67: RuleTree = {
   ],
   fields: { cidr: tree1 },
 };
-const tree68: RuleTree = {
+const tree72: RuleTree = {
   rules: [
     {
       rule: "self.all(a, self.all(b, a.cidr.contains(':') != b.cidr.contains(':') || a.prefixLength == b.prefixLength))",
@@ -708,15 +715,15 @@ const tree68: RuleTree = {
         'has two entries of one address family with different prefix lengths: write the same prefixLength in both',
     },
   ],
-  items: tree67,
+  items: tree71,
 };
-const tree69: RuleTree = { nullHint: true, fields: { clients: tree28 } };
-const tree70: RuleTree = {
+const tree73: RuleTree = { nullHint: true, fields: { clients: tree28 } };
+const tree74: RuleTree = {
   nullHint: true,
-  fields: { platformAccess: tree69, clusterServices: tree18, allowedPrivateCidrs: tree11 },
+  fields: { platformAccess: tree73, clusterServices: tree18, allowedPrivateCidrs: tree11, exposedNodeSelector: tree26 },
 };
-const tree71: RuleTree = { nullHint: true, fields: { qos: tree56, dhcp: tree64, limits: tree53 } };
-const tree72: RuleTree = {
+const tree75: RuleTree = { nullHint: true, fields: { qos: tree60, dhcp: tree68, limits: tree57 } };
+const tree76: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)',
@@ -726,8 +733,8 @@ const tree72: RuleTree = {
   ],
   fields: { subnet: tree16 },
 };
-const tree73: RuleTree = { nullHint: true, fields: { ingress: tree55, egress: tree55 } };
-const tree74: RuleTree = {
+const tree77: RuleTree = { nullHint: true, fields: { ingress: tree59, egress: tree59 } };
+const tree78: RuleTree = {
   rules: [
     {
       rule: '!has(self.qos) || !(has(self.external.nodeAddress) && self.external.nodeAddress)',
@@ -736,10 +743,10 @@ const tree74: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { external: tree72, placement: tree39, qos: tree73 },
+  fields: { external: tree76, placement: tree43, qos: tree77 },
 };
-const tree75: RuleTree = { nullHint: true, fields: { sharedServices: tree52 } };
-const tree76: RuleTree = {
+const tree79: RuleTree = { nullHint: true, fields: { sharedServices: tree56 } };
+const tree80: RuleTree = {
   rules: [
     {
       rule: '!has(self.sharedVpc) || !(has(self.ownRanges) || has(self.vpc) || has(self.gateway))',
@@ -770,17 +777,17 @@ const tree76: RuleTree = {
     },
   ],
   fields: {
-    ranges: tree68,
+    ranges: tree72,
     ownRanges: tree11,
-    vpc: tree70,
-    subnet: tree71,
-    gateway: tree74,
+    vpc: tree74,
+    subnet: tree75,
+    gateway: tree78,
     sharedVpc: tree16,
-    allowFrom: tree60,
-    grants: tree75,
+    allowFrom: tree64,
+    grants: tree79,
   },
 };
-const tree77: RuleTree = {
+const tree81: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -794,8 +801,8 @@ const tree77: RuleTree = {
     },
   ],
 };
-const tree78: RuleTree = { items: tree5 };
-const tree79: RuleTree = {
+const tree82: RuleTree = { items: tree5 };
+const tree83: RuleTree = {
   rules: [
     {
       rule: '!has(self.cidrs) || !has(self.prefixLength)',
@@ -803,18 +810,18 @@ const tree79: RuleTree = {
       message: "can't be used with cidrs: remove one of the two",
     },
   ],
-  fields: { name: tree77, podSelector: tree26, cidrs: tree45, allowFrom: tree78 },
+  fields: { name: tree81, podSelector: tree26, cidrs: tree49, allowFrom: tree82 },
 };
-const tree80: RuleTree = {
+const tree84: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree79,
+  items: tree83,
 };
-const tree81: RuleTree = {
+const tree85: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHops) || !has(self.destination) || !isCIDR(self.destination) || self.nextHops.all(h, !isIP(h) || ip(h).family() == cidr(self.destination).ip().family())',
@@ -824,7 +831,7 @@ const tree81: RuleTree = {
   ],
   fields: { name: tree5, destination: tree6, nextHops: tree8 },
 };
-const tree82: RuleTree = {
+const tree86: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
@@ -835,23 +842,26 @@ const tree82: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree81,
+  items: tree85,
 };
-const tree83: RuleTree = { items: tree42 };
-const tree84: RuleTree = { fields: { name: tree5, cidrs: tree45, gateways: tree83 } };
-const tree85: RuleTree = { items: tree84 };
-const tree86: RuleTree = { nullHint: true, fields: { subnets: tree85, addresses: tree83, peers: tree18 } };
-const tree87: RuleTree = {
+const tree87: RuleTree = { items: tree46 };
+const tree88: RuleTree = { fields: { name: tree5, cidrs: tree49, gateways: tree87 } };
+const tree89: RuleTree = { items: tree88 };
+const tree90: RuleTree = { nullHint: true, fields: { subnets: tree89, addresses: tree87, peers: tree18 } };
+const tree91: RuleTree = { items: tree25 };
+const tree92: RuleTree = {
   fields: {
-    subnets: tree80,
-    routes: tree82,
+    subnets: tree84,
+    routes: tree86,
     peers: tree18,
-    allocated: tree86,
+    allocated: tree90,
     exposedServices: tree29,
+    exposedServiceSelectors: tree91,
+    sharedServiceSelectors: tree91,
     sharedServices: tree29,
   },
 };
-const tree88: RuleTree = {
+const tree93: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -867,7 +877,7 @@ const tree88: RuleTree = {
     },
   ],
 };
-const tree89: RuleTree = {
+const tree94: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -877,8 +887,8 @@ const tree89: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another IP for the other interface" }],
 };
-const tree90: RuleTree = { nullHint: true, fields: { podSelector: tree25 } };
-const tree91: RuleTree = {
+const tree95: RuleTree = { nullHint: true, fields: { podSelector: tree25 } };
+const tree96: RuleTree = {
   rules: [
     {
       rule: 'self.size() < 2 || !self.all(a, isIP(a)) || ip(self[0]).family() != ip(self[1]).family()',
@@ -886,9 +896,9 @@ const tree91: RuleTree = {
         'holds two addresses of one family: write at most one IPv4 and one IPv6 address, and create another IP for more',
     },
   ],
-  items: tree42,
+  items: tree46,
 };
-const tree92: RuleTree = {
+const tree97: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{2}(:[0-9a-f]{2}){5}$')",
@@ -904,8 +914,8 @@ const tree92: RuleTree = {
     },
   ],
 };
-const tree93: RuleTree = { nullHint: true, fields: { name: tree37 } };
-const tree94: RuleTree = {
+const tree98: RuleTree = { nullHint: true, fields: { name: tree41 } };
+const tree99: RuleTree = {
   rules: [
     {
       rule: '!has(self.nextHop) || !isIP(self.nextHop) || !isCIDR(self.destination) || ip(self.nextHop).family() == cidr(self.destination).ip().family()',
@@ -914,18 +924,18 @@ const tree94: RuleTree = {
         'is of another family than destination: write an IPv4 next hop for an IPv4 destination, or an IPv6 next hop for an IPv6 destination',
     },
   ],
-  fields: { destination: tree6, nextHop: tree42 },
+  fields: { destination: tree6, nextHop: tree46 },
 };
-const tree95: RuleTree = {
+const tree100: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.destination == a.destination))',
       message: 'has a destination twice: write each destination once',
     },
   ],
-  items: tree94,
+  items: tree99,
 };
-const tree96: RuleTree = {
+const tree101: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')",
@@ -934,8 +944,8 @@ const tree96: RuleTree = {
     },
   ],
 };
-const tree97: RuleTree = { nullHint: true, fields: { volume: tree5 } };
-const tree98: RuleTree = {
+const tree102: RuleTree = { nullHint: true, fields: { volume: tree5 } };
+const tree103: RuleTree = {
   rules: [
     {
       rule: 'has(self.resource) != has(self.vhostUser)',
@@ -943,10 +953,10 @@ const tree98: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { resource: tree96, vhostUser: tree97 },
+  fields: { resource: tree101, vhostUser: tree102 },
 };
-const tree99: RuleTree = { nullHint: true, fields: { routes: tree95, device: tree98 } };
-const tree100: RuleTree = {
+const tree104: RuleTree = { nullHint: true, fields: { routes: tree100, device: tree103 } };
+const tree105: RuleTree = {
   rules: [
     {
       rule: '!has(self.virtual) || !(has(self.target) || (has(self.floating) && self.floating) || has(self.mac))',
@@ -1008,18 +1018,18 @@ const tree100: RuleTree = {
     },
   ],
   fields: {
-    subnet: tree88,
-    interface: tree89,
-    virtual: tree90,
-    addresses: tree91,
-    mac: tree92,
-    target: tree93,
-    node: tree37,
-    attachment: tree99,
-    qos: tree73,
+    subnet: tree93,
+    interface: tree94,
+    virtual: tree95,
+    addresses: tree96,
+    mac: tree97,
+    target: tree98,
+    node: tree41,
+    attachment: tree104,
+    qos: tree77,
   },
 };
-const tree101: RuleTree = {
+const tree106: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1030,7 +1040,7 @@ const tree101: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway in the other Vpc" }],
 };
-const tree102: RuleTree = {
+const tree107: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1041,11 +1051,11 @@ const tree102: RuleTree = {
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Gateway on the other Subnet" }],
 };
-const tree103: RuleTree = {
+const tree108: RuleTree = {
   rules: [{ rule: 'self.all(a, self.exists_one(b, b == a))', message: 'holds an address twice: write each once' }],
-  items: tree42,
+  items: tree46,
 };
-const tree104: RuleTree = {
+const tree109: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) != (has(self.nodeAddress) && self.nodeAddress)',
@@ -1066,9 +1076,9 @@ const tree104: RuleTree = {
       message: "can't be changed: create another Gateway",
     },
   ],
-  fields: { subnet: tree102, addresses: tree103, nextHops: tree8 },
+  fields: { subnet: tree107, addresses: tree108, nextHops: tree8 },
 };
-const tree105: RuleTree = {
+const tree110: RuleTree = {
   rules: [
     {
       rule: "!has(self.qos) || self.floatingAddresses != 'Distributed'",
@@ -1087,10 +1097,10 @@ const tree105: RuleTree = {
       message: "can't be used with external.nodeAddress: remove it, and limit the pods with the qos of their Subnet",
     },
   ],
-  fields: { vpc: tree101, external: tree104, placement: tree39, qos: tree73 },
+  fields: { vpc: tree106, external: tree109, placement: tree43, qos: tree77 },
 };
-const tree106: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree16 } };
-const tree107: RuleTree = {
+const tree111: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree16 } };
+const tree112: RuleTree = {
   rules: [
     {
       rule: "!has(self.snatAddresses) || self.snat == 'Enabled'",
@@ -1113,11 +1123,11 @@ const tree107: RuleTree = {
     podSelector: tree26,
     destinations: tree11,
     gateways: tree29,
-    snatService: tree106,
-    snatAddresses: tree57,
+    snatService: tree111,
+    snatAddresses: tree61,
   },
 };
-const tree108: RuleTree = {
+const tree113: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1133,7 +1143,7 @@ const tree108: RuleTree = {
     },
   ],
 };
-const tree109: RuleTree = {
+const tree114: RuleTree = {
   rules: [
     {
       rule: "self.interface == 'eth0' || has(self.subnet)",
@@ -1164,17 +1174,24 @@ const tree109: RuleTree = {
         'has vhostUser, and the program behind the socket sets its own routes from the start: remove routes and provision',
     },
   ],
-  fields: { podSelector: tree25, interface: tree108, subnet: tree16, routes: tree95, services: tree29, device: tree98 },
+  fields: {
+    podSelector: tree25,
+    interface: tree113,
+    subnet: tree16,
+    routes: tree100,
+    services: tree29,
+    device: tree103,
+  },
 };
-const tree110: RuleTree = {
+const tree115: RuleTree = {
   rules: [
     { rule: 'has(self.rate) || has(self.dscp)', message: 'has no effect: write rate or dscp' },
     { rule: '!has(self.burst) || has(self.rate)', message: 'burst needs rate: add rate, or remove burst' },
   ],
   nullHint: true,
-  fields: { rate: tree54, burst: tree54 },
+  fields: { rate: tree58, burst: tree58 },
 };
-const tree111: RuleTree = {
+const tree116: RuleTree = {
   rules: [
     {
       rule: 'has(self.cidrs) || has(self.ports)',
@@ -1195,27 +1212,27 @@ const tree111: RuleTree = {
       message: 'dscp belongs to direction: Egress only: only what a pod sends is marked',
     },
   ],
-  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree54, burst: tree54 },
+  fields: { name: tree5, cidrs: tree11, ports: tree13, rate: tree58, burst: tree58 },
 };
-const tree112: RuleTree = {
+const tree117: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two rules of the same name: give each its own',
     },
   ],
-  items: tree111,
+  items: tree116,
 };
-const tree113: RuleTree = {
+const tree118: RuleTree = {
   rules: [
     {
       rule: 'has(self.ingress) || has(self.egress) || (has(self.rules) && self.rules.size() > 0)',
       message: 'has no effect: write at least one of ingress, egress and rules',
     },
   ],
-  fields: { podSelector: tree25, ingress: tree55, egress: tree110, rules: tree112 },
+  fields: { podSelector: tree25, ingress: tree59, egress: tree115, rules: tree117 },
 };
-const tree114: RuleTree = {
+const tree119: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z][a-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1224,8 +1241,8 @@ const tree114: RuleTree = {
     },
   ],
 };
-const tree115: RuleTree = { items: tree114 };
-const tree116: RuleTree = {
+const tree120: RuleTree = { items: tree119 };
+const tree121: RuleTree = {
   rules: [
     { rule: 'has(self.group) || has(self.cidr)', message: 'is empty: write group (a SecurityGroup) or cidr (a range)' },
     { rule: '!has(self.group) || !has(self.cidr)', message: 'has group and cidr: write two peers, one with each' },
@@ -1237,8 +1254,8 @@ const tree116: RuleTree = {
   ],
   fields: { group: tree16, namespace: tree16, cidr: tree6 },
 };
-const tree117: RuleTree = { items: tree116 };
-const tree118: RuleTree = {
+const tree122: RuleTree = { items: tree121 };
+const tree123: RuleTree = {
   rules: [
     {
       rule: '!has(self.endPort) || has(self.port)',
@@ -1255,18 +1272,18 @@ const tree118: RuleTree = {
     },
   ],
 };
-const tree119: RuleTree = { items: tree118 };
-const tree120: RuleTree = { fields: { name: tree5, peers: tree117, ports: tree119 } };
-const tree121: RuleTree = {
+const tree124: RuleTree = { items: tree123 };
+const tree125: RuleTree = { fields: { name: tree5, peers: tree122, ports: tree124 } };
+const tree126: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.name == a.name))',
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree120,
+  items: tree125,
 };
-const tree122: RuleTree = {
+const tree127: RuleTree = {
   rules: [
     {
       rule: 'has(self.podSelector) || has(self.ipSelector)',
@@ -1278,9 +1295,9 @@ const tree122: RuleTree = {
       message: 'interfaces are those of selected pods: write podSelector too, or remove interfaces',
     },
   ],
-  fields: { podSelector: tree26, interfaces: tree115, ipSelector: tree26, ingress: tree121, egress: tree121 },
+  fields: { podSelector: tree26, interfaces: tree120, ipSelector: tree26, ingress: tree126, egress: tree126 },
 };
-const tree123: RuleTree = {
+const tree128: RuleTree = {
   rules: [
     {
       rule: "self.matches('^mirror[0-9]{1,3}$')",
@@ -1288,9 +1305,9 @@ const tree123: RuleTree = {
     },
   ],
 };
-const tree124: RuleTree = { nullHint: true, fields: { name: tree123 } };
-const tree125: RuleTree = { nullHint: true, fields: { remote: tree42 } };
-const tree126: RuleTree = {
+const tree129: RuleTree = { nullHint: true, fields: { name: tree128 } };
+const tree130: RuleTree = { nullHint: true, fields: { remote: tree46 } };
+const tree131: RuleTree = {
   rules: [
     {
       rule: '[has(self.nodeInterface), has(self.pod), has(self.gre), has(self.erspan)].exists_one(x, x)',
@@ -1298,10 +1315,10 @@ const tree126: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another session" }],
-  fields: { nodeInterface: tree124, pod: tree93, gre: tree125, erspan: tree125 },
+  fields: { nodeInterface: tree129, pod: tree98, gre: tree130, erspan: tree130 },
 };
-const tree127: RuleTree = { fields: { podSelector: tree25, sink: tree126 } };
-const tree128: RuleTree = {
+const tree132: RuleTree = { fields: { podSelector: tree25, sink: tree131 } };
+const tree133: RuleTree = {
   rules: [
     {
       rule: 'has(self.subnet) || has(self.cidrs) || has(self.ranges)',
@@ -1328,13 +1345,13 @@ const tree128: RuleTree = {
   fields: {
     subnet: tree16,
     cidrs: tree11,
-    ranges: tree48,
+    ranges: tree52,
     serviceSelector: tree26,
     namespaceSelector: tree26,
-    limits: tree53,
+    limits: tree57,
   },
 };
-const tree129: RuleTree = {
+const tree134: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[A-Za-z0-9][A-Za-z0-9._-]{0,14}$') && self != 'lo'",
@@ -1343,7 +1360,7 @@ const tree129: RuleTree = {
     },
   ],
 };
-const tree130: RuleTree = {
+const tree135: RuleTree = {
   rules: [
     {
       rule: 'has(self.interface) != (has(self.routed) && self.routed)',
@@ -1354,9 +1371,9 @@ const tree130: RuleTree = {
       message: 'is routed, so it has no NIC to share: remove shared',
     },
   ],
-  fields: { nodeSelector: tree26, interface: tree129 },
+  fields: { nodeSelector: tree26, interface: tree134 },
 };
-const tree131: RuleTree = {
+const tree136: RuleTree = {
   rules: [
     {
       rule: 'self.all(u, has(u.nodeSelector) || u == self[self.size() - 1])',
@@ -1374,9 +1391,9 @@ const tree131: RuleTree = {
       message: 'cannot change between NICs and routed: create another ProviderNetwork',
     },
   ],
-  items: tree130,
+  items: tree135,
 };
-const tree132: RuleTree = {
+const tree137: RuleTree = {
   rules: [
     {
       rule: '!(has(self.staticRoutes) && self.staticRoutes) || self.uplinks.all(u, (has(u.routed) && u.routed))',
@@ -1384,9 +1401,9 @@ const tree132: RuleTree = {
       message: 'needs routed uplinks: remove it, because routers reach a physical network by themselves',
     },
   ],
-  fields: { uplinks: tree131 },
+  fields: { uplinks: tree136 },
 };
-const tree133: RuleTree = {
+const tree138: RuleTree = {
   rules: [
     {
       rule: 'self != 23456',
@@ -1394,7 +1411,7 @@ const tree133: RuleTree = {
     },
   ],
 };
-const tree134: RuleTree = {
+const tree139: RuleTree = {
   rules: [
     {
       rule: '(has(self.address) ? 1 : 0) + (has(self.interface) ? 1 : 0) + (has(self.defaultGateway) ? 1 : 0) == 1',
@@ -1416,18 +1433,18 @@ const tree134: RuleTree = {
       message: 'has no letter, so it reads as an address: write a NIC such as eth2, or use the field address',
     },
   ],
-  fields: { address: tree7, interface: tree129, asn: tree133 },
+  fields: { address: tree7, interface: tree134, asn: tree138 },
 };
-const tree135: RuleTree = {
+const tree140: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.address) && has(b.address) && a.address == b.address) || (has(a.interface) && has(b.interface) && a.interface == b.interface) || (has(a.defaultGateway) && has(b.defaultGateway) && a.defaultGateway == b.defaultGateway)) || !(has(a.address) || has(a.interface) || has(a.defaultGateway)))',
       message: 'names a router twice: remove one of the entries',
     },
   ],
-  items: tree134,
+  items: tree139,
 };
-const tree136: RuleTree = {
+const tree141: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[-._A-Za-z0-9]+$')",
@@ -1436,7 +1453,7 @@ const tree136: RuleTree = {
     },
   ],
 };
-const tree137: RuleTree = {
+const tree142: RuleTree = {
   rules: [
     {
       rule: "self == 'no-export' || (self.matches('^(0|[1-9][0-9]{0,9})(:(0|[1-9][0-9]{0,9})){1,2}$') && self.split(':').all(n, int(n) <= (self.split(':').size() == 2 ? 65535 : 4294967295)))",
@@ -1445,8 +1462,8 @@ const tree137: RuleTree = {
     },
   ],
 };
-const tree138: RuleTree = { items: tree137 };
-const tree139: RuleTree = {
+const tree143: RuleTree = { items: tree142 };
+const tree144: RuleTree = {
   rules: [
     {
       rule: '(has(self.loadBalancerIPPool) ? 1 : 0) + (has(self.subnet) ? 1 : 0) + (has(self.cidr) ? 1 : 0) == 1',
@@ -1458,31 +1475,31 @@ const tree139: RuleTree = {
       message: 'needs subnet: remove it, because the addresses of Services are always announced one by one',
     },
   ],
-  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree138 },
+  fields: { loadBalancerIPPool: tree16, subnet: tree16, cidr: tree6, communities: tree143 },
 };
-const tree140: RuleTree = {
+const tree145: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, (has(a.loadBalancerIPPool) && has(b.loadBalancerIPPool) && a.loadBalancerIPPool == b.loadBalancerIPPool) || (has(a.subnet) && has(b.subnet) && a.subnet == b.subnet) || (has(a.cidr) && has(b.cidr) && a.cidr == b.cidr)) || !(has(a.loadBalancerIPPool) || has(a.subnet) || has(a.cidr)))',
       message: 'names a pool, Subnet or network twice: remove one of the entries',
     },
   ],
-  items: tree139,
+  items: tree144,
 };
-const tree141: RuleTree = {
+const tree146: RuleTree = {
   fields: {
     nodeSelector: tree26,
-    localASN: tree133,
-    routers: tree135,
-    passwordKey: tree136,
-    announce: tree140,
+    localASN: tree138,
+    routers: tree140,
+    passwordKey: tree141,
+    announce: tree145,
     learnExactly: tree11,
     learn: tree11,
   },
 };
-const tree142: RuleTree = { fields: { address: tree42 } };
-const tree143: RuleTree = { items: tree142 };
-const tree144: RuleTree = {
+const tree147: RuleTree = { fields: { address: tree46 } };
+const tree148: RuleTree = { items: tree147 };
+const tree149: RuleTree = {
   rules: [
     {
       rule: "self.protocol != 'NetFlow' || !has(self.sampling)",
@@ -1504,11 +1521,11 @@ const tree144: RuleTree = {
       message: 'sampling is at most 65535 with content: PolicyDecisions: write a smaller number',
     },
   ],
-  fields: { collectors: tree143, nodeSelector: tree26, vpcs: tree29 },
+  fields: { collectors: tree148, nodeSelector: tree26, vpcs: tree29 },
 };
-const tree145: RuleTree = { nullHint: true, fields: { address: tree42, externalAddress: tree42 } };
-const tree146: RuleTree = { fields: { name: tree16, interface: tree129 } };
-const tree147: RuleTree = {
+const tree150: RuleTree = { nullHint: true, fields: { address: tree46, externalAddress: tree46 } };
+const tree151: RuleTree = { fields: { name: tree16, interface: tree134 } };
+const tree152: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.interface == a.interface))',
@@ -1519,10 +1536,10 @@ const tree147: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree146,
+  items: tree151,
 };
-const tree148: RuleTree = { nullHint: true, fields: { localASN: tree133 } };
-const tree149: RuleTree = {
+const tree153: RuleTree = { nullHint: true, fields: { localASN: tree138 } };
+const tree154: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[0-9a-f]{4,8}:[0-9a-f]{2}:[01][0-9a-f][.][0-7]$')",
@@ -1530,7 +1547,7 @@ const tree149: RuleTree = {
     },
   ],
 };
-const tree150: RuleTree = {
+const tree155: RuleTree = {
   rules: [
     {
       rule: 'has(self.pciAddress) != has(self.interface)',
@@ -1542,10 +1559,10 @@ const tree150: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pciAddress: tree149, interface: tree129 },
+  fields: { pciAddress: tree154, interface: tree134 },
 };
-const tree151: RuleTree = { nullHint: true, fields: { nic: tree150 } };
-const tree152: RuleTree = {
+const tree156: RuleTree = { nullHint: true, fields: { nic: tree155 } };
+const tree157: RuleTree = {
   rules: [
     {
       rule: '!has(self.dpdk) || !has(self.dpdk.nic) || (has(self.tunnel) && has(self.tunnel.address))',
@@ -1560,10 +1577,10 @@ const tree152: RuleTree = {
       message: 'dpdk and hardwareOffload: Enabled exclude each other: remove one of them',
     },
   ],
-  fields: { tunnel: tree145, providerNetworks: tree147, bgp: tree148, dpdk: tree151 },
+  fields: { tunnel: tree150, providerNetworks: tree152, bgp: tree153, dpdk: tree156 },
 };
-const tree153: RuleTree = { fields: { names: tree53, expired: tree53 } };
-const tree154: RuleTree = {
+const tree158: RuleTree = { fields: { names: tree57, expired: tree57 } };
+const tree159: RuleTree = {
   rules: [
     {
       rule: "!self.address.contains(':')",
@@ -1576,9 +1593,9 @@ const tree154: RuleTree = {
       message: 'has an IPv6 range, and the hybrid overlay has only IPv4: remove that range',
     },
   ],
-  fields: { name: tree5, address: tree42, mac: tree92, cidrs: tree11 },
+  fields: { name: tree5, address: tree46, mac: tree97, cidrs: tree11 },
 };
-const tree155: RuleTree = {
+const tree160: RuleTree = {
   rules: [
     {
       rule: 'self.all(a, self.exists_one(b, b.address == a.address))',
@@ -1589,9 +1606,9 @@ const tree155: RuleTree = {
       message: 'holds two entries with the same name: give each its own',
     },
   ],
-  items: tree154,
+  items: tree159,
 };
-const tree156: RuleTree = {
+const tree161: RuleTree = {
   rules: [
     {
       rule: 'has(self.agent) || has(self.endpoints)',
@@ -1618,9 +1635,9 @@ const tree156: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { subnet: tree16, endpoints: tree155 },
+  fields: { subnet: tree16, endpoints: tree160 },
 };
-const tree157: RuleTree = {
+const tree162: RuleTree = {
   rules: [
     {
       rule: "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",
@@ -1637,11 +1654,11 @@ const tree157: RuleTree = {
     },
   ],
 };
-const tree158: RuleTree = { items: tree1 };
-const tree159: RuleTree = { fields: { service: tree17, clusterDomain: tree62 } };
-const tree160: RuleTree = { nullHint: true, fields: { nodeSelector: tree25, interface: tree123 } };
-const tree161: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree26, nodeMirror: tree160 } };
-const tree162: RuleTree = {
+const tree163: RuleTree = { items: tree1 };
+const tree164: RuleTree = { fields: { service: tree17, clusterDomain: tree66 } };
+const tree165: RuleTree = { nullHint: true, fields: { nodeSelector: tree25, interface: tree128 } };
+const tree166: RuleTree = { fields: { collectors: tree11, namespaceSelector: tree26, nodeMirror: tree165 } };
+const tree167: RuleTree = {
   rules: [
     {
       rule: "self.matches('^(ssl|tcp):([A-Za-z0-9._-]+|\\\\[[0-9a-fA-F:.]+\\\\]):[0-9]{1,5}$') || self.matches('^unix:/[^ ]+$')",
@@ -1656,9 +1673,9 @@ const tree162: RuleTree = {
     },
   ],
 };
-const tree163: RuleTree = { items: tree162 };
-const tree164: RuleTree = { nullHint: true, fields: { northbound: tree163, southbound: tree163, tlsSecret: tree37 } };
-const tree165: RuleTree = {
+const tree168: RuleTree = { items: tree167 };
+const tree169: RuleTree = { nullHint: true, fields: { northbound: tree168, southbound: tree168, tlsSecret: tree41 } };
+const tree170: RuleTree = {
   rules: [
     {
       rule: '!has(self.podCidrs) || !(self.podCidrs + self.joinCidrs).all(c, isCIDR(c)) || self.podCidrs.all(a, self.joinCidrs.all(b, !cidr(a).containsCIDR(b) && !cidr(b).containsCIDR(a)))',
@@ -1697,20 +1714,20 @@ const tree165: RuleTree = {
     },
   ],
   fields: {
-    hybridOverlay: tree156,
-    clusterName: tree157,
+    hybridOverlay: tree161,
+    clusterName: tree162,
     podCidrs: tree2,
     joinCidrs: tree2,
     nodeLocalCidrs: tree11,
-    serviceCidrs: tree158,
-    compatibility: tree53,
+    serviceCidrs: tree163,
+    compatibility: tree57,
     clusterServices: tree18,
-    dns: tree159,
-    mirroring: tree161,
-    database: tree164,
+    dns: tree164,
+    mirroring: tree166,
+    database: tree169,
   },
 };
-const tree166: RuleTree = {
+const tree171: RuleTree = {
   rules: [
     { rule: 'has(self.pod) != has(self.from)', message: 'write exactly one of pod and from' },
     {
@@ -1719,9 +1736,9 @@ const tree166: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { pod: tree37, namespace: tree16, from: tree42, to: tree42 },
+  fields: { pod: tree41, namespace: tree16, from: tree46, to: tree46 },
 };
-const tree167: RuleTree = {
+const tree172: RuleTree = {
   rules: [
     {
       rule: 'has(self.sinceSeconds) || (has(self.follow) && self.follow)',
@@ -1729,10 +1746,10 @@ const tree167: RuleTree = {
     },
   ],
   nullHint: true,
-  fields: { namespace: tree16, pod: tree37, vpc: tree16 },
+  fields: { namespace: tree16, pod: tree41, vpc: tree16 },
 };
-const tree168: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree37 } };
-const tree169: RuleTree = {
+const tree173: RuleTree = { nullHint: true, fields: { namespace: tree16, name: tree41 } };
+const tree174: RuleTree = {
   rules: [
     {
       rule: 'has(self.flows) ? !has(self.packet) && !has(self.object) : has(self.packet) != has(self.object)',
@@ -1740,7 +1757,7 @@ const tree169: RuleTree = {
     },
   ],
   changes: [{ rule: 'self == oldSelf', message: "can't be changed: create another Inspection" }],
-  fields: { packet: tree166, flows: tree167, object: tree168 },
+  fields: { packet: tree171, flows: tree172, object: tree173 },
 };
 
 /** The CEL rules of each kind, at the place in the object where they are evaluated. */
@@ -1767,7 +1784,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "can't be changed or removed once it is accepted, because nodes have addresses in it: create another Vpc",
       },
     ],
-    fields: { spec: tree33 },
+    fields: { spec: tree37 },
   },
   VpcPeering: {
     rules: [
@@ -1777,7 +1794,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: choose a short name of letters, digits and dashes, for example red-green',
       },
     ],
-    fields: { spec: tree35 },
+    fields: { spec: tree39 },
   },
   RemoteCluster: {
     rules: [
@@ -1787,7 +1804,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot: write the clusterName of the other cluster, for example west',
       },
     ],
-    fields: { spec: tree40 },
+    fields: { spec: tree44 },
   },
   Subnet: {
     rules: [
@@ -1822,7 +1839,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: "can't be changed, because pods have them as their default routes: create another Subnet",
       },
     ],
-    fields: { spec: tree66 },
+    fields: { spec: tree70 },
   },
   VpcClass: {
     rules: [
@@ -1832,7 +1849,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters, so no label could name this class: choose a short name, for example standard',
       },
     ],
-    fields: { spec: tree76 },
+    fields: { spec: tree80 },
   },
   VpcClaim: {
     rules: [
@@ -1842,9 +1859,9 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           "the name has more than 63 characters, a dot or two dashes in a row, so it can't be a part of a Vpc's name: choose a short name, for example main",
       },
     ],
-    fields: { spec: tree87 },
+    fields: { spec: tree92 },
   },
-  IP: { fields: { spec: tree100 } },
+  IP: { fields: { spec: tree105 } },
   Gateway: {
     rules: [
       {
@@ -1853,11 +1870,11 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this Gateway: choose a short name of letters, digits and dashes, for example edge',
       },
     ],
-    fields: { spec: tree105 },
+    fields: { spec: tree110 },
   },
-  Egress: { fields: { spec: tree107 } },
-  NetworkAttachment: { fields: { spec: tree109 } },
-  QoSPolicy: { fields: { spec: tree113 } },
+  Egress: { fields: { spec: tree112 } },
+  NetworkAttachment: { fields: { spec: tree114 } },
+  QoSPolicy: { fields: { spec: tree118 } },
   SecurityGroup: {
     rules: [
       {
@@ -1866,10 +1883,10 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so no rule could name this SecurityGroup: choose a short name of letters, digits and dashes, for example db',
       },
     ],
-    fields: { spec: tree122 },
+    fields: { spec: tree127 },
   },
-  MirrorSession: { fields: { spec: tree127 } },
-  LoadBalancerIPPool: { fields: { spec: tree128 } },
+  MirrorSession: { fields: { spec: tree132 } },
+  LoadBalancerIPPool: { fields: { spec: tree133 } },
   ProviderNetwork: {
     rules: [
       {
@@ -1878,12 +1895,12 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
           'the name has more than 63 characters or a dot, so nothing could name this ProviderNetwork: choose a short name of letters, digits and dashes, for example ext',
       },
     ],
-    fields: { spec: tree132 },
+    fields: { spec: tree137 },
   },
-  BGPPeer: { fields: { spec: tree141 } },
-  FlowExport: { fields: { spec: tree144 } },
-  NodeNetwork: { fields: { spec: tree152 } },
-  NodeNames: { fields: { spec: tree153 } },
+  BGPPeer: { fields: { spec: tree146 } },
+  FlowExport: { fields: { spec: tree149 } },
+  NodeNetwork: { fields: { spec: tree157 } },
+  NodeNames: { fields: { spec: tree158 } },
   NodeKey: {},
   NodeFlows: {},
   NetworkConfig: {
@@ -1893,7 +1910,7 @@ export const ruleTrees: { readonly [K in KindName]: RuleTree } = {
         message: 'the name of the only NetworkConfig is default: write metadata.name: default',
       },
     ],
-    fields: { spec: tree165 },
+    fields: { spec: tree170 },
   },
-  Inspection: { fields: { spec: tree169 } },
+  Inspection: { fields: { spec: tree174 } },
 };

@@ -38,9 +38,21 @@ export interface VpcSpec {
    */
   readonly exposedServices?: readonly ServiceName[];
   /**
+   * Exposes Services by their labels, in addition to those that exposedServices names. A selector skips Services that have no NodePorts or load balancer, or that have endpoints outside this Vpc.
+   */
+  readonly exposedServiceSelectors?: readonly VpcExposedServiceSelector[];
+  /**
+   * Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+   */
+  readonly exposedNodeSelector?: LabelSelector;
+  /**
    * Services of this Vpc to make reachable from the cluster's default Vpc. Selected pods in the default Vpc, such as an ingress controller, can then connect to the Services' ClusterIPs. By default, the list is empty.
    */
   readonly sharedServices?: readonly VpcSharedService[];
+  /**
+   * Shares Services by their labels, in addition to those that sharedServices names. A selector skips Services that have no ClusterIP, or that have endpoints outside this Vpc. If several entries match a Service, the clients of all these entries may connect.
+   */
+  readonly sharedServiceSelectors?: readonly VpcSharedServiceSelector[];
   /**
    * Private address ranges outside the cluster that pods may reach when their traffic leaves with a node's source address. By default, that traffic can reach only public addresses. A network to which the nodes are directly connected counts as private, even if it has public addresses. A Vpc that is connected to the nodes (nodeAttachment) can reach private ranges without this field. Nodes, Services, other Vpcs and cloud metadata services stay blocked, even if a listed range contains them.
    */
@@ -228,6 +240,20 @@ export interface LabelSelectorRequirement {
 }
 
 /**
+ * Services of one namespace.
+ */
+export interface VpcExposedServiceSelector {
+  /**
+   * The namespace of the Services.
+   */
+  readonly namespace: string;
+  /**
+   * Selects Services by their own labels. An empty selector selects all Services of the namespace.
+   */
+  readonly serviceSelector: LabelSelector;
+}
+
+/**
  * A Service and its clients.
  */
 export interface VpcSharedService {
@@ -241,6 +267,24 @@ export interface VpcSharedService {
   readonly name: string;
   /**
    * Selects the namespaces whose pods may connect to this Service. The connecting pods must run in the cluster's default Vpc.
+   */
+  readonly namespaceSelector: LabelSelector;
+}
+
+/**
+ * Services of one namespace, and their clients.
+ */
+export interface VpcSharedServiceSelector {
+  /**
+   * The namespace of the Services.
+   */
+  readonly namespace: string;
+  /**
+   * Selects Services by their own labels. An empty selector selects all Services of the namespace.
+   */
+  readonly serviceSelector: LabelSelector;
+  /**
+   * Selects the namespaces whose pods may connect to these Services. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -312,13 +356,17 @@ export interface VpcStatus {
    */
   readonly joinCidrs?: readonly string[];
   /**
-   * The Services from spec.exposedServices that are currently exposed to external clients, each as namespace/name.
+   * The Services from spec.exposedServices and spec.exposedServiceSelectors that are currently exposed to external clients, each as namespace/name.
    */
   readonly exposedServices?: readonly string[];
   /**
-   * The Services from spec.sharedServices that are currently shared with the cluster's default Vpc, each as namespace/name.
+   * The Services from spec.sharedServices and spec.sharedServiceSelectors that are currently shared with the cluster's default Vpc, each as namespace/name.
    */
   readonly sharedServices?: readonly string[];
+  /**
+   * True if OVN forwards the connections of shared Services from the clients' nodes to the endpoints. Controllers of older releases do not set this up. Without this field, the Subnetes agents on the nodes forward these connections themselves.
+   */
+  readonly forwardsSharedServices?: boolean;
   /**
    * The Gateways of this Vpc that set external.nodeAddress. Such a Gateway uses its node's address as the source of outgoing traffic. Each agent reads this list to learn which of these Gateways to set up on its node.
    */
@@ -1320,6 +1368,10 @@ export interface VpcClassVpc {
    */
   readonly allowedPrivateCidrs?: readonly string[];
   /**
+   * Selects the nodes that serve the NodePorts and load balancer addresses of the Vpc's exposed Services. Each of these nodes needs memory for the Vpc, so select few nodes if you have many Vpcs. By default, every node serves them.
+   */
+  readonly exposedNodeSelector?: LabelSelector;
+  /**
    * The maximum number of simultaneous connections that one node forwards for the Vpc. Outgoing and incoming connections are counted separately. A connection counts as outgoing if it leaves with the node's source address. A connection counts as incoming if it goes to a Service that the Vpc lists in exposedServices or sharedServices. The default is 16384, but a Vpc that is connected to the nodes (nodeAttachment) has no limit by default. In such a Vpc, the field limits only Gateways with external.nodeAddress.
    */
   readonly connectionsPerNode?: number;
@@ -1452,21 +1504,21 @@ export interface VpcClassGrants {
    */
   readonly nodeEgress?: boolean;
   /**
-   * Permits a team to make its Services reachable at their NodePorts, by listing them in spec.exposedServices of its VpcClaim.
+   * Permits a team to make its Services reachable at their NodePorts, with spec.exposedServices or spec.exposedServiceSelectors of its VpcClaim.
    */
   readonly exposedServices?: boolean;
   /**
-   * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
+   * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team chooses these Services in spec.sharedServices or spec.sharedServiceSelectors of its VpcClaim.
    */
   readonly sharedServices?: VpcClassSharedServices;
 }
 
 /**
- * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team lists these Services in spec.sharedServices of its VpcClaim.
+ * Permits a team to make its Services reachable from the cluster's default Vpc, for example for an ingress controller. The team chooses these Services in spec.sharedServices or spec.sharedServiceSelectors of its VpcClaim.
  */
 export interface VpcClassSharedServices {
   /**
-   * Selects the namespaces whose pods may connect to the Services that a team lists in spec.sharedServices of its VpcClaim. The connecting pods must run in the cluster's default Vpc.
+   * Selects the namespaces whose pods may connect to the Services that a team shares in its VpcClaim. The connecting pods must run in the cluster's default Vpc.
    */
   readonly namespaceSelector: LabelSelector;
 }
@@ -1517,6 +1569,14 @@ export interface VpcClaimSpec {
    * The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
    */
   readonly exposedServices?: readonly string[];
+  /**
+   * Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+   */
+  readonly exposedServiceSelectors?: readonly LabelSelector[];
+  /**
+   * Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+   */
+  readonly sharedServiceSelectors?: readonly LabelSelector[];
   /**
    * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
    */
@@ -1751,6 +1811,14 @@ export interface VpcClaimGrant {
    * The Services of this namespace that external clients can reach at their NodePorts. The VpcClass must permit this in grants.exposedServices.
    */
   readonly exposedServices?: readonly string[];
+  /**
+   * Exposes the Services of this namespace whose labels match any of these selectors, in addition to those that exposedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.exposedServices.
+   */
+  readonly exposedServiceSelectors?: readonly LabelSelector[];
+  /**
+   * Shares the Services of this namespace whose labels match any of these selectors, in addition to those that sharedServices names. An empty selector selects all Services. The VpcClass must permit this in grants.sharedServices.
+   */
+  readonly sharedServiceSelectors?: readonly LabelSelector[];
   /**
    * Services of this namespace to make reachable from the cluster's default Vpc, for example for an ingress controller. An administrator chooses which pods may connect, in the field grants.sharedServices of the namespace's VpcClass.
    */

@@ -219,6 +219,66 @@ const schema11 = {
             additionalProperties: false,
           },
         },
+        exposedServiceSelectors: {
+          type: 'array',
+          maxItems: 8,
+          items: {
+            type: 'object',
+            properties: {
+              namespace: { type: 'string', maxLength: 63 },
+              serviceSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: {
+                    type: 'object',
+                    maxProperties: 32,
+                    additionalProperties: { type: 'string', maxLength: 63 },
+                  },
+                  matchExpressions: {
+                    type: 'array',
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string', maxLength: 317 },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                      },
+                      required: ['key', 'operator'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
+                required: [],
+                additionalProperties: false,
+              },
+            },
+            required: ['namespace', 'serviceSelector'],
+            additionalProperties: false,
+          },
+        },
+        exposedNodeSelector: {
+          type: 'object',
+          properties: {
+            matchLabels: { type: 'object', maxProperties: 32, additionalProperties: { type: 'string', maxLength: 63 } },
+            matchExpressions: {
+              type: 'array',
+              maxItems: 16,
+              items: {
+                type: 'object',
+                properties: {
+                  key: { type: 'string', maxLength: 317 },
+                  operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                  values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                },
+                required: ['key', 'operator'],
+                additionalProperties: false,
+              },
+            },
+          },
+          required: [],
+          additionalProperties: false,
+        },
         sharedServices: {
           type: 'array',
           maxItems: 16,
@@ -255,6 +315,70 @@ const schema11 = {
               },
             },
             required: ['namespace', 'name', 'namespaceSelector'],
+            additionalProperties: false,
+          },
+        },
+        sharedServiceSelectors: {
+          type: 'array',
+          maxItems: 8,
+          items: {
+            type: 'object',
+            properties: {
+              namespace: { type: 'string', maxLength: 63 },
+              serviceSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: {
+                    type: 'object',
+                    maxProperties: 32,
+                    additionalProperties: { type: 'string', maxLength: 63 },
+                  },
+                  matchExpressions: {
+                    type: 'array',
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string', maxLength: 317 },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                      },
+                      required: ['key', 'operator'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
+                required: [],
+                additionalProperties: false,
+              },
+              namespaceSelector: {
+                type: 'object',
+                properties: {
+                  matchLabels: {
+                    type: 'object',
+                    maxProperties: 32,
+                    additionalProperties: { type: 'string', maxLength: 63 },
+                  },
+                  matchExpressions: {
+                    type: 'array',
+                    maxItems: 16,
+                    items: {
+                      type: 'object',
+                      properties: {
+                        key: { type: 'string', maxLength: 317 },
+                        operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                        values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                      },
+                      required: ['key', 'operator'],
+                      additionalProperties: false,
+                    },
+                  },
+                },
+                required: [],
+                additionalProperties: false,
+              },
+            },
+            required: ['namespace', 'serviceSelector', 'namespaceSelector'],
             additionalProperties: false,
           },
         },
@@ -3753,16 +3877,16 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.sharedServices !== undefined) {
-          const data74 = data3.sharedServices;
+        if (data3.exposedServiceSelectors !== undefined) {
+          const data74 = data3.exposedServiceSelectors;
           if (Array.isArray(data74)) {
-            if (data74.length > 16) {
+            if (data74.length > 8) {
               const err182 = {
-                instancePath: instancePath + '/spec/sharedServices',
-                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                instancePath: instancePath + '/spec/exposedServiceSelectors',
+                schemaPath: '#/properties/spec/properties/exposedServiceSelectors/maxItems',
                 keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+                params: { limit: 8 },
+                message: 'must NOT have more than 8 items',
               };
               if (vErrors === null) {
                 vErrors = [err182];
@@ -3777,8 +3901,8 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               if (data75 && typeof data75 == 'object' && !Array.isArray(data75)) {
                 if (data75.namespace === undefined) {
                   const err183 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i23,
-                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23,
+                    schemaPath: '#/properties/spec/properties/exposedServiceSelectors/items/required',
                     keyword: 'required',
                     params: { missingProperty: 'namespace' },
                     message: "must have required property '" + 'namespace' + "'",
@@ -3790,13 +3914,13 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data75.name === undefined) {
+                if (data75.serviceSelector === undefined) {
                   const err184 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i23,
-                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23,
+                    schemaPath: '#/properties/spec/properties/exposedServiceSelectors/items/required',
                     keyword: 'required',
-                    params: { missingProperty: 'name' },
-                    message: "must have required property '" + 'name' + "'",
+                    params: { missingProperty: 'serviceSelector' },
+                    message: "must have required property '" + 'serviceSelector' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err184];
@@ -3805,34 +3929,19 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                if (data75.namespaceSelector === undefined) {
-                  const err185 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i23,
-                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespaceSelector' },
-                    message: "must have required property '" + 'namespaceSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err185];
-                  } else {
-                    vErrors.push(err185);
-                  }
-                  errors++;
-                }
                 for (const key18 in data75) {
-                  if (!(key18 === 'namespace' || key18 === 'name' || key18 === 'namespaceSelector')) {
-                    const err186 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i23,
-                      schemaPath: '#/properties/spec/properties/sharedServices/items/additionalProperties',
+                  if (!(key18 === 'namespace' || key18 === 'serviceSelector')) {
+                    const err185 = {
+                      instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23,
+                      schemaPath: '#/properties/spec/properties/exposedServiceSelectors/items/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key18 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err186];
+                      vErrors = [err185];
                     } else {
-                      vErrors.push(err186);
+                      vErrors.push(err185);
                     }
                     errors++;
                   }
@@ -3841,254 +3950,299 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                   const data76 = data75.namespace;
                   if (typeof data76 === 'string') {
                     if (data76.length > 63) {
-                      const err187 = {
-                        instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespace',
-                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/maxLength',
+                      const err186 = {
+                        instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23 + '/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/exposedServiceSelectors/items/properties/namespace/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 63 },
                         message: 'must NOT have more than 63 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err187];
+                        vErrors = [err186];
                       } else {
-                        vErrors.push(err187);
+                        vErrors.push(err186);
                       }
                       errors++;
                     }
                   } else {
-                    const err188 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespace',
-                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/type',
+                    const err187 = {
+                      instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23 + '/namespace',
+                      schemaPath:
+                        '#/properties/spec/properties/exposedServiceSelectors/items/properties/namespace/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err188];
+                      vErrors = [err187];
                     } else {
-                      vErrors.push(err188);
+                      vErrors.push(err187);
                     }
                     errors++;
                   }
                 }
-                if (data75.name !== undefined) {
-                  const data77 = data75.name;
-                  if (typeof data77 === 'string') {
-                    if (data77.length > 63) {
-                      const err189 = {
-                        instancePath: instancePath + '/spec/sharedServices/' + i23 + '/name',
-                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err189];
-                      } else {
-                        vErrors.push(err189);
-                      }
-                      errors++;
-                    }
-                  } else {
-                    const err190 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i23 + '/name',
-                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err190];
-                    } else {
-                      vErrors.push(err190);
-                    }
-                    errors++;
-                  }
-                }
-                if (data75.namespaceSelector !== undefined) {
-                  const data78 = data75.namespaceSelector;
-                  if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
-                    for (const key19 in data78) {
+                if (data75.serviceSelector !== undefined) {
+                  const data77 = data75.serviceSelector;
+                  if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
+                    for (const key19 in data77) {
                       if (!(key19 === 'matchLabels' || key19 === 'matchExpressions')) {
-                        const err191 = {
-                          instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector',
+                        const err188 = {
+                          instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23 + '/serviceSelector',
                           schemaPath:
-                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/additionalProperties',
+                            '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/additionalProperties',
                           keyword: 'additionalProperties',
                           params: { additionalProperty: key19 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err191];
+                          vErrors = [err188];
                         } else {
-                          vErrors.push(err191);
+                          vErrors.push(err188);
                         }
                         errors++;
                       }
                     }
-                    if (data78.matchLabels !== undefined) {
-                      const data79 = data78.matchLabels;
-                      if (data79 && typeof data79 == 'object' && !Array.isArray(data79)) {
-                        if (Object.keys(data79).length > 32) {
-                          const err192 = {
+                    if (data77.matchLabels !== undefined) {
+                      const data78 = data77.matchLabels;
+                      if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
+                        if (Object.keys(data78).length > 32) {
+                          const err189 = {
                             instancePath:
-                              instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchLabels',
+                              instancePath + '/spec/exposedServiceSelectors/' + i23 + '/serviceSelector/matchLabels',
                             schemaPath:
-                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                              '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/maxProperties',
                             keyword: 'maxProperties',
                             params: { limit: 32 },
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err192];
+                            vErrors = [err189];
                           } else {
-                            vErrors.push(err192);
+                            vErrors.push(err189);
                           }
                           errors++;
                         }
-                        for (const key20 in data79) {
-                          const data80 = data79[key20];
-                          if (typeof data80 === 'string') {
-                            if (data80.length > 63) {
-                              const err193 = {
+                        for (const key20 in data78) {
+                          const data79 = data78[key20];
+                          if (typeof data79 === 'string') {
+                            if (data79.length > 63) {
+                              const err190 = {
                                 instancePath:
                                   instancePath +
-                                  '/spec/sharedServices/' +
+                                  '/spec/exposedServiceSelectors/' +
                                   i23 +
-                                  '/namespaceSelector/matchLabels/' +
+                                  '/serviceSelector/matchLabels/' +
                                   key20.replace(/~/g, '~0').replace(/\//g, '~1'),
                                 schemaPath:
-                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                  '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/additionalProperties/maxLength',
                                 keyword: 'maxLength',
                                 params: { limit: 63 },
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err193];
+                                vErrors = [err190];
                               } else {
-                                vErrors.push(err193);
+                                vErrors.push(err190);
                               }
                               errors++;
                             }
                           } else {
-                            const err194 = {
+                            const err191 = {
                               instancePath:
                                 instancePath +
-                                '/spec/sharedServices/' +
+                                '/spec/exposedServiceSelectors/' +
                                 i23 +
-                                '/namespaceSelector/matchLabels/' +
+                                '/serviceSelector/matchLabels/' +
                                 key20.replace(/~/g, '~0').replace(/\//g, '~1'),
                               schemaPath:
-                                '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/additionalProperties/type',
                               keyword: 'type',
                               params: { type: 'string' },
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err194];
+                              vErrors = [err191];
                             } else {
-                              vErrors.push(err194);
+                              vErrors.push(err191);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err195 = {
-                          instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchLabels',
+                        const err192 = {
+                          instancePath:
+                            instancePath + '/spec/exposedServiceSelectors/' + i23 + '/serviceSelector/matchLabels',
                           schemaPath:
-                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/type',
+                            '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/type',
                           keyword: 'type',
                           params: { type: 'object' },
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err195];
+                          vErrors = [err192];
                         } else {
-                          vErrors.push(err195);
+                          vErrors.push(err192);
                         }
                         errors++;
                       }
                     }
-                    if (data78.matchExpressions !== undefined) {
-                      const data81 = data78.matchExpressions;
-                      if (Array.isArray(data81)) {
-                        if (data81.length > 16) {
-                          const err196 = {
+                    if (data77.matchExpressions !== undefined) {
+                      const data80 = data77.matchExpressions;
+                      if (Array.isArray(data80)) {
+                        if (data80.length > 16) {
+                          const err193 = {
                             instancePath:
-                              instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchExpressions',
+                              instancePath +
+                              '/spec/exposedServiceSelectors/' +
+                              i23 +
+                              '/serviceSelector/matchExpressions',
                             schemaPath:
-                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                              '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/maxItems',
                             keyword: 'maxItems',
                             params: { limit: 16 },
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err196];
+                            vErrors = [err193];
                           } else {
-                            vErrors.push(err196);
+                            vErrors.push(err193);
                           }
                           errors++;
                         }
-                        const len19 = data81.length;
+                        const len19 = data80.length;
                         for (let i24 = 0; i24 < len19; i24++) {
-                          const data82 = data81[i24];
-                          if (data82 && typeof data82 == 'object' && !Array.isArray(data82)) {
-                            if (data82.key === undefined) {
-                              const err197 = {
+                          const data81 = data80[i24];
+                          if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
+                            if (data81.key === undefined) {
+                              const err194 = {
                                 instancePath:
                                   instancePath +
-                                  '/spec/sharedServices/' +
+                                  '/spec/exposedServiceSelectors/' +
                                   i23 +
-                                  '/namespaceSelector/matchExpressions/' +
+                                  '/serviceSelector/matchExpressions/' +
                                   i24,
                                 schemaPath:
-                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                  '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
                                 params: { missingProperty: 'key' },
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err197];
+                                vErrors = [err194];
                               } else {
-                                vErrors.push(err197);
+                                vErrors.push(err194);
                               }
                               errors++;
                             }
-                            if (data82.operator === undefined) {
-                              const err198 = {
+                            if (data81.operator === undefined) {
+                              const err195 = {
                                 instancePath:
                                   instancePath +
-                                  '/spec/sharedServices/' +
+                                  '/spec/exposedServiceSelectors/' +
                                   i23 +
-                                  '/namespaceSelector/matchExpressions/' +
+                                  '/serviceSelector/matchExpressions/' +
                                   i24,
                                 schemaPath:
-                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                  '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
                                 params: { missingProperty: 'operator' },
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err198];
+                                vErrors = [err195];
                               } else {
-                                vErrors.push(err198);
+                                vErrors.push(err195);
                               }
                               errors++;
                             }
-                            for (const key21 in data82) {
+                            for (const key21 in data81) {
                               if (!(key21 === 'key' || key21 === 'operator' || key21 === 'values')) {
-                                const err199 = {
+                                const err196 = {
                                   instancePath:
                                     instancePath +
-                                    '/spec/sharedServices/' +
+                                    '/spec/exposedServiceSelectors/' +
                                     i23 +
-                                    '/namespaceSelector/matchExpressions/' +
+                                    '/serviceSelector/matchExpressions/' +
                                     i24,
                                   schemaPath:
-                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                    '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
                                   params: { additionalProperty: key21 },
                                   message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err196];
+                                } else {
+                                  vErrors.push(err196);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data81.key !== undefined) {
+                              const data82 = data81.key;
+                              if (typeof data82 === 'string') {
+                                if (data82.length > 317) {
+                                  const err197 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/exposedServiceSelectors/' +
+                                      i23 +
+                                      '/serviceSelector/matchExpressions/' +
+                                      i24 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err197];
+                                  } else {
+                                    vErrors.push(err197);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err198 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/exposedServiceSelectors/' +
+                                    i23 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err198];
+                                } else {
+                                  vErrors.push(err198);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data81.operator !== undefined) {
+                              const data83 = data81.operator;
+                              if (typeof data83 !== 'string') {
+                                const err199 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/exposedServiceSelectors/' +
+                                    i23 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
                                 };
                                 if (vErrors === null) {
                                   vErrors = [err199];
@@ -4097,18 +4251,956 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                 }
                                 errors++;
                               }
+                              if (
+                                !(
+                                  data83 === 'In' ||
+                                  data83 === 'NotIn' ||
+                                  data83 === 'Exists' ||
+                                  data83 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err200 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/exposedServiceSelectors/' +
+                                    i23 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema11.properties.spec.properties.exposedServiceSelectors.items.properties
+                                        .serviceSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err200];
+                                } else {
+                                  vErrors.push(err200);
+                                }
+                                errors++;
+                              }
                             }
-                            if (data82.key !== undefined) {
-                              const data83 = data82.key;
-                              if (typeof data83 === 'string') {
-                                if (data83.length > 317) {
-                                  const err200 = {
+                            if (data81.values !== undefined) {
+                              const data84 = data81.values;
+                              if (Array.isArray(data84)) {
+                                if (data84.length > 32) {
+                                  const err201 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/exposedServiceSelectors/' +
+                                      i23 +
+                                      '/serviceSelector/matchExpressions/' +
+                                      i24 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err201];
+                                  } else {
+                                    vErrors.push(err201);
+                                  }
+                                  errors++;
+                                }
+                                const len20 = data84.length;
+                                for (let i25 = 0; i25 < len20; i25++) {
+                                  const data85 = data84[i25];
+                                  if (typeof data85 === 'string') {
+                                    if (data85.length > 63) {
+                                      const err202 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/exposedServiceSelectors/' +
+                                          i23 +
+                                          '/serviceSelector/matchExpressions/' +
+                                          i24 +
+                                          '/values/' +
+                                          i25,
+                                        schemaPath:
+                                          '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err202];
+                                      } else {
+                                        vErrors.push(err202);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err203 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/exposedServiceSelectors/' +
+                                        i23 +
+                                        '/serviceSelector/matchExpressions/' +
+                                        i24 +
+                                        '/values/' +
+                                        i25,
+                                      schemaPath:
+                                        '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err203];
+                                    } else {
+                                      vErrors.push(err203);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err204 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/exposedServiceSelectors/' +
+                                    i23 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i24 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err204];
+                                } else {
+                                  vErrors.push(err204);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err205 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/exposedServiceSelectors/' +
+                                i23 +
+                                '/serviceSelector/matchExpressions/' +
+                                i24,
+                              schemaPath:
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err205];
+                            } else {
+                              vErrors.push(err205);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err206 = {
+                          instancePath:
+                            instancePath + '/spec/exposedServiceSelectors/' + i23 + '/serviceSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err206];
+                        } else {
+                          vErrors.push(err206);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err207 = {
+                      instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23 + '/serviceSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/exposedServiceSelectors/items/properties/serviceSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err207];
+                    } else {
+                      vErrors.push(err207);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err208 = {
+                  instancePath: instancePath + '/spec/exposedServiceSelectors/' + i23,
+                  schemaPath: '#/properties/spec/properties/exposedServiceSelectors/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err208];
+                } else {
+                  vErrors.push(err208);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err209 = {
+              instancePath: instancePath + '/spec/exposedServiceSelectors',
+              schemaPath: '#/properties/spec/properties/exposedServiceSelectors/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err209];
+            } else {
+              vErrors.push(err209);
+            }
+            errors++;
+          }
+        }
+        if (data3.exposedNodeSelector !== undefined) {
+          const data86 = data3.exposedNodeSelector;
+          if (data86 && typeof data86 == 'object' && !Array.isArray(data86)) {
+            for (const key22 in data86) {
+              if (!(key22 === 'matchLabels' || key22 === 'matchExpressions')) {
+                const err210 = {
+                  instancePath: instancePath + '/spec/exposedNodeSelector',
+                  schemaPath: '#/properties/spec/properties/exposedNodeSelector/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key22 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err210];
+                } else {
+                  vErrors.push(err210);
+                }
+                errors++;
+              }
+            }
+            if (data86.matchLabels !== undefined) {
+              const data87 = data86.matchLabels;
+              if (data87 && typeof data87 == 'object' && !Array.isArray(data87)) {
+                if (Object.keys(data87).length > 32) {
+                  const err211 = {
+                    instancePath: instancePath + '/spec/exposedNodeSelector/matchLabels',
+                    schemaPath: '#/properties/spec/properties/exposedNodeSelector/properties/matchLabels/maxProperties',
+                    keyword: 'maxProperties',
+                    params: { limit: 32 },
+                    message: 'must NOT have more than 32 properties',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err211];
+                  } else {
+                    vErrors.push(err211);
+                  }
+                  errors++;
+                }
+                for (const key23 in data87) {
+                  const data88 = data87[key23];
+                  if (typeof data88 === 'string') {
+                    if (data88.length > 63) {
+                      const err212 = {
+                        instancePath:
+                          instancePath +
+                          '/spec/exposedNodeSelector/matchLabels/' +
+                          key23.replace(/~/g, '~0').replace(/\//g, '~1'),
+                        schemaPath:
+                          '#/properties/spec/properties/exposedNodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err212];
+                      } else {
+                        vErrors.push(err212);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err213 = {
+                      instancePath:
+                        instancePath +
+                        '/spec/exposedNodeSelector/matchLabels/' +
+                        key23.replace(/~/g, '~0').replace(/\//g, '~1'),
+                      schemaPath:
+                        '#/properties/spec/properties/exposedNodeSelector/properties/matchLabels/additionalProperties/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err213];
+                    } else {
+                      vErrors.push(err213);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err214 = {
+                  instancePath: instancePath + '/spec/exposedNodeSelector/matchLabels',
+                  schemaPath: '#/properties/spec/properties/exposedNodeSelector/properties/matchLabels/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err214];
+                } else {
+                  vErrors.push(err214);
+                }
+                errors++;
+              }
+            }
+            if (data86.matchExpressions !== undefined) {
+              const data89 = data86.matchExpressions;
+              if (Array.isArray(data89)) {
+                if (data89.length > 16) {
+                  const err215 = {
+                    instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions',
+                    schemaPath: '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/maxItems',
+                    keyword: 'maxItems',
+                    params: { limit: 16 },
+                    message: 'must NOT have more than 16 items',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err215];
+                  } else {
+                    vErrors.push(err215);
+                  }
+                  errors++;
+                }
+                const len21 = data89.length;
+                for (let i26 = 0; i26 < len21; i26++) {
+                  const data90 = data89[i26];
+                  if (data90 && typeof data90 == 'object' && !Array.isArray(data90)) {
+                    if (data90.key === undefined) {
+                      const err216 = {
+                        instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26,
+                        schemaPath:
+                          '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'key' },
+                        message: "must have required property '" + 'key' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err216];
+                      } else {
+                        vErrors.push(err216);
+                      }
+                      errors++;
+                    }
+                    if (data90.operator === undefined) {
+                      const err217 = {
+                        instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26,
+                        schemaPath:
+                          '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'operator' },
+                        message: "must have required property '" + 'operator' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err217];
+                      } else {
+                        vErrors.push(err217);
+                      }
+                      errors++;
+                    }
+                    for (const key24 in data90) {
+                      if (!(key24 === 'key' || key24 === 'operator' || key24 === 'values')) {
+                        const err218 = {
+                          instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26,
+                          schemaPath:
+                            '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key24 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err218];
+                        } else {
+                          vErrors.push(err218);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data90.key !== undefined) {
+                      const data91 = data90.key;
+                      if (typeof data91 === 'string') {
+                        if (data91.length > 317) {
+                          const err219 = {
+                            instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/key',
+                            schemaPath:
+                              '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 317 },
+                            message: 'must NOT have more than 317 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err219];
+                          } else {
+                            vErrors.push(err219);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err220 = {
+                          instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/key',
+                          schemaPath:
+                            '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/key/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err220];
+                        } else {
+                          vErrors.push(err220);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data90.operator !== undefined) {
+                      const data92 = data90.operator;
+                      if (typeof data92 !== 'string') {
+                        const err221 = {
+                          instancePath:
+                            instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/operator/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err221];
+                        } else {
+                          vErrors.push(err221);
+                        }
+                        errors++;
+                      }
+                      if (
+                        !(data92 === 'In' || data92 === 'NotIn' || data92 === 'Exists' || data92 === 'DoesNotExist')
+                      ) {
+                        const err222 = {
+                          instancePath:
+                            instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/operator',
+                          schemaPath:
+                            '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                          keyword: 'enum',
+                          params: {
+                            allowedValues:
+                              schema11.properties.spec.properties.exposedNodeSelector.properties.matchExpressions.items
+                                .properties.operator.enum,
+                          },
+                          message: 'must be equal to one of the allowed values',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err222];
+                        } else {
+                          vErrors.push(err222);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data90.values !== undefined) {
+                      const data93 = data90.values;
+                      if (Array.isArray(data93)) {
+                        if (data93.length > 32) {
+                          const err223 = {
+                            instancePath:
+                              instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/values',
+                            schemaPath:
+                              '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err223];
+                          } else {
+                            vErrors.push(err223);
+                          }
+                          errors++;
+                        }
+                        const len22 = data93.length;
+                        for (let i27 = 0; i27 < len22; i27++) {
+                          const data94 = data93[i27];
+                          if (typeof data94 === 'string') {
+                            if (data94.length > 63) {
+                              const err224 = {
+                                instancePath:
+                                  instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/values/' + i27,
+                                schemaPath:
+                                  '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err224];
+                              } else {
+                                vErrors.push(err224);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err225 = {
+                              instancePath:
+                                instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/values/' + i27,
+                              schemaPath:
+                                '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err225];
+                            } else {
+                              vErrors.push(err225);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err226 = {
+                          instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26 + '/values',
+                          schemaPath:
+                            '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err226];
+                        } else {
+                          vErrors.push(err226);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err227 = {
+                      instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions/' + i26,
+                      schemaPath:
+                        '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/items/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err227];
+                    } else {
+                      vErrors.push(err227);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err228 = {
+                  instancePath: instancePath + '/spec/exposedNodeSelector/matchExpressions',
+                  schemaPath: '#/properties/spec/properties/exposedNodeSelector/properties/matchExpressions/type',
+                  keyword: 'type',
+                  params: { type: 'array' },
+                  message: 'must be array',
+                };
+                if (vErrors === null) {
+                  vErrors = [err228];
+                } else {
+                  vErrors.push(err228);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err229 = {
+              instancePath: instancePath + '/spec/exposedNodeSelector',
+              schemaPath: '#/properties/spec/properties/exposedNodeSelector/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err229];
+            } else {
+              vErrors.push(err229);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServices !== undefined) {
+          const data95 = data3.sharedServices;
+          if (Array.isArray(data95)) {
+            if (data95.length > 16) {
+              const err230 = {
+                instancePath: instancePath + '/spec/sharedServices',
+                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err230];
+              } else {
+                vErrors.push(err230);
+              }
+              errors++;
+            }
+            const len23 = data95.length;
+            for (let i28 = 0; i28 < len23; i28++) {
+              const data96 = data95[i28];
+              if (data96 && typeof data96 == 'object' && !Array.isArray(data96)) {
+                if (data96.namespace === undefined) {
+                  const err231 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i28,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err231];
+                  } else {
+                    vErrors.push(err231);
+                  }
+                  errors++;
+                }
+                if (data96.name === undefined) {
+                  const err232 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i28,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'name' },
+                    message: "must have required property '" + 'name' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err232];
+                  } else {
+                    vErrors.push(err232);
+                  }
+                  errors++;
+                }
+                if (data96.namespaceSelector === undefined) {
+                  const err233 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i28,
+                    schemaPath: '#/properties/spec/properties/sharedServices/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err233];
+                  } else {
+                    vErrors.push(err233);
+                  }
+                  errors++;
+                }
+                for (const key25 in data96) {
+                  if (!(key25 === 'namespace' || key25 === 'name' || key25 === 'namespaceSelector')) {
+                    const err234 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i28,
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key25 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err234];
+                    } else {
+                      vErrors.push(err234);
+                    }
+                    errors++;
+                  }
+                }
+                if (data96.namespace !== undefined) {
+                  const data97 = data96.namespace;
+                  if (typeof data97 === 'string') {
+                    if (data97.length > 63) {
+                      const err235 = {
+                        instancePath: instancePath + '/spec/sharedServices/' + i28 + '/namespace',
+                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err235];
+                      } else {
+                        vErrors.push(err235);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err236 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i28 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err236];
+                    } else {
+                      vErrors.push(err236);
+                    }
+                    errors++;
+                  }
+                }
+                if (data96.name !== undefined) {
+                  const data98 = data96.name;
+                  if (typeof data98 === 'string') {
+                    if (data98.length > 63) {
+                      const err237 = {
+                        instancePath: instancePath + '/spec/sharedServices/' + i28 + '/name',
+                        schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err237];
+                      } else {
+                        vErrors.push(err237);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err238 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i28 + '/name',
+                      schemaPath: '#/properties/spec/properties/sharedServices/items/properties/name/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err238];
+                    } else {
+                      vErrors.push(err238);
+                    }
+                    errors++;
+                  }
+                }
+                if (data96.namespaceSelector !== undefined) {
+                  const data99 = data96.namespaceSelector;
+                  if (data99 && typeof data99 == 'object' && !Array.isArray(data99)) {
+                    for (const key26 in data99) {
+                      if (!(key26 === 'matchLabels' || key26 === 'matchExpressions')) {
+                        const err239 = {
+                          instancePath: instancePath + '/spec/sharedServices/' + i28 + '/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key26 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err239];
+                        } else {
+                          vErrors.push(err239);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data99.matchLabels !== undefined) {
+                      const data100 = data99.matchLabels;
+                      if (data100 && typeof data100 == 'object' && !Array.isArray(data100)) {
+                        if (Object.keys(data100).length > 32) {
+                          const err240 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServices/' + i28 + '/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err240];
+                          } else {
+                            vErrors.push(err240);
+                          }
+                          errors++;
+                        }
+                        for (const key27 in data100) {
+                          const data101 = data100[key27];
+                          if (typeof data101 === 'string') {
+                            if (data101.length > 63) {
+                              const err241 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i28 +
+                                  '/namespaceSelector/matchLabels/' +
+                                  key27.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err241];
+                              } else {
+                                vErrors.push(err241);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err242 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServices/' +
+                                i28 +
+                                '/namespaceSelector/matchLabels/' +
+                                key27.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err242];
+                            } else {
+                              vErrors.push(err242);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err243 = {
+                          instancePath: instancePath + '/spec/sharedServices/' + i28 + '/namespaceSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err243];
+                        } else {
+                          vErrors.push(err243);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data99.matchExpressions !== undefined) {
+                      const data102 = data99.matchExpressions;
+                      if (Array.isArray(data102)) {
+                        if (data102.length > 16) {
+                          const err244 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServices/' + i28 + '/namespaceSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err244];
+                          } else {
+                            vErrors.push(err244);
+                          }
+                          errors++;
+                        }
+                        const len24 = data102.length;
+                        for (let i29 = 0; i29 < len24; i29++) {
+                          const data103 = data102[i29];
+                          if (data103 && typeof data103 == 'object' && !Array.isArray(data103)) {
+                            if (data103.key === undefined) {
+                              const err245 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i28 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i29,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err245];
+                              } else {
+                                vErrors.push(err245);
+                              }
+                              errors++;
+                            }
+                            if (data103.operator === undefined) {
+                              const err246 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServices/' +
+                                  i28 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i29,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err246];
+                              } else {
+                                vErrors.push(err246);
+                              }
+                              errors++;
+                            }
+                            for (const key28 in data103) {
+                              if (!(key28 === 'key' || key28 === 'operator' || key28 === 'values')) {
+                                const err247 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServices/' +
+                                    i28 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i29,
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key28 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err247];
+                                } else {
+                                  vErrors.push(err247);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data103.key !== undefined) {
+                              const data104 = data103.key;
+                              if (typeof data104 === 'string') {
+                                if (data104.length > 317) {
+                                  const err248 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/sharedServices/' +
-                                      i23 +
+                                      i28 +
                                       '/namespaceSelector/matchExpressions/' +
-                                      i24 +
+                                      i29 +
                                       '/key',
                                     schemaPath:
                                       '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -4117,20 +5209,20 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err200];
+                                    vErrors = [err248];
                                   } else {
-                                    vErrors.push(err200);
+                                    vErrors.push(err248);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err201 = {
+                                const err249 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/sharedServices/' +
-                                    i23 +
+                                    i28 +
                                     '/namespaceSelector/matchExpressions/' +
-                                    i24 +
+                                    i29 +
                                     '/key',
                                   schemaPath:
                                     '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
@@ -4139,23 +5231,23 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err201];
+                                  vErrors = [err249];
                                 } else {
-                                  vErrors.push(err201);
+                                  vErrors.push(err249);
                                 }
                                 errors++;
                               }
                             }
-                            if (data82.operator !== undefined) {
-                              const data84 = data82.operator;
-                              if (typeof data84 !== 'string') {
-                                const err202 = {
+                            if (data103.operator !== undefined) {
+                              const data105 = data103.operator;
+                              if (typeof data105 !== 'string') {
+                                const err250 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/sharedServices/' +
-                                    i23 +
+                                    i28 +
                                     '/namespaceSelector/matchExpressions/' +
-                                    i24 +
+                                    i29 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
@@ -4164,27 +5256,27 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err202];
+                                  vErrors = [err250];
                                 } else {
-                                  vErrors.push(err202);
+                                  vErrors.push(err250);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data84 === 'In' ||
-                                  data84 === 'NotIn' ||
-                                  data84 === 'Exists' ||
-                                  data84 === 'DoesNotExist'
+                                  data105 === 'In' ||
+                                  data105 === 'NotIn' ||
+                                  data105 === 'Exists' ||
+                                  data105 === 'DoesNotExist'
                                 )
                               ) {
-                                const err203 = {
+                                const err251 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/sharedServices/' +
-                                    i23 +
+                                    i28 +
                                     '/namespaceSelector/matchExpressions/' +
-                                    i24 +
+                                    i29 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -4197,24 +5289,24 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err203];
+                                  vErrors = [err251];
                                 } else {
-                                  vErrors.push(err203);
+                                  vErrors.push(err251);
                                 }
                                 errors++;
                               }
                             }
-                            if (data82.values !== undefined) {
-                              const data85 = data82.values;
-                              if (Array.isArray(data85)) {
-                                if (data85.length > 32) {
-                                  const err204 = {
+                            if (data103.values !== undefined) {
+                              const data106 = data103.values;
+                              if (Array.isArray(data106)) {
+                                if (data106.length > 32) {
+                                  const err252 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/sharedServices/' +
-                                      i23 +
+                                      i28 +
                                       '/namespaceSelector/matchExpressions/' +
-                                      i24 +
+                                      i29 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -4223,26 +5315,26 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err204];
+                                    vErrors = [err252];
                                   } else {
-                                    vErrors.push(err204);
+                                    vErrors.push(err252);
                                   }
                                   errors++;
                                 }
-                                const len20 = data85.length;
-                                for (let i25 = 0; i25 < len20; i25++) {
-                                  const data86 = data85[i25];
-                                  if (typeof data86 === 'string') {
-                                    if (data86.length > 63) {
-                                      const err205 = {
+                                const len25 = data106.length;
+                                for (let i30 = 0; i30 < len25; i30++) {
+                                  const data107 = data106[i30];
+                                  if (typeof data107 === 'string') {
+                                    if (data107.length > 63) {
+                                      const err253 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/sharedServices/' +
-                                          i23 +
+                                          i28 +
                                           '/namespaceSelector/matchExpressions/' +
-                                          i24 +
+                                          i29 +
                                           '/values/' +
-                                          i25,
+                                          i30,
                                         schemaPath:
                                           '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -4250,22 +5342,22 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err205];
+                                        vErrors = [err253];
                                       } else {
-                                        vErrors.push(err205);
+                                        vErrors.push(err253);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err206 = {
+                                    const err254 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/sharedServices/' +
-                                        i23 +
+                                        i28 +
                                         '/namespaceSelector/matchExpressions/' +
-                                        i24 +
+                                        i29 +
                                         '/values/' +
-                                        i25,
+                                        i30,
                                       schemaPath:
                                         '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -4273,21 +5365,21 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err206];
+                                      vErrors = [err254];
                                     } else {
-                                      vErrors.push(err206);
+                                      vErrors.push(err254);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err207 = {
+                                const err255 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/sharedServices/' +
-                                    i23 +
+                                    i28 +
                                     '/namespaceSelector/matchExpressions/' +
-                                    i24 +
+                                    i29 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
@@ -4296,21 +5388,21 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err207];
+                                  vErrors = [err255];
                                 } else {
-                                  vErrors.push(err207);
+                                  vErrors.push(err255);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err208 = {
+                            const err256 = {
                               instancePath:
                                 instancePath +
                                 '/spec/sharedServices/' +
-                                i23 +
+                                i28 +
                                 '/namespaceSelector/matchExpressions/' +
-                                i24,
+                                i29,
                               schemaPath:
                                 '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -4318,17 +5410,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err208];
+                              vErrors = [err256];
                             } else {
-                              vErrors.push(err208);
+                              vErrors.push(err256);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err209 = {
+                        const err257 = {
                           instancePath:
-                            instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector/matchExpressions',
+                            instancePath + '/spec/sharedServices/' + i28 + '/namespaceSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/properties/matchExpressions/type',
                           keyword: 'type',
@@ -4336,47 +5428,47 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err209];
+                          vErrors = [err257];
                         } else {
-                          vErrors.push(err209);
+                          vErrors.push(err257);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err210 = {
-                      instancePath: instancePath + '/spec/sharedServices/' + i23 + '/namespaceSelector',
+                    const err258 = {
+                      instancePath: instancePath + '/spec/sharedServices/' + i28 + '/namespaceSelector',
                       schemaPath: '#/properties/spec/properties/sharedServices/items/properties/namespaceSelector/type',
                       keyword: 'type',
                       params: { type: 'object' },
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err210];
+                      vErrors = [err258];
                     } else {
-                      vErrors.push(err210);
+                      vErrors.push(err258);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err211 = {
-                  instancePath: instancePath + '/spec/sharedServices/' + i23,
+                const err259 = {
+                  instancePath: instancePath + '/spec/sharedServices/' + i28,
                   schemaPath: '#/properties/spec/properties/sharedServices/items/type',
                   keyword: 'type',
                   params: { type: 'object' },
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err211];
+                  vErrors = [err259];
                 } else {
-                  vErrors.push(err211);
+                  vErrors.push(err259);
                 }
                 errors++;
               }
             }
           } else {
-            const err212 = {
+            const err260 = {
               instancePath: instancePath + '/spec/sharedServices',
               schemaPath: '#/properties/spec/properties/sharedServices/type',
               keyword: 'type',
@@ -4384,18 +5476,1090 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err212];
+              vErrors = [err260];
             } else {
-              vErrors.push(err212);
+              vErrors.push(err260);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServiceSelectors !== undefined) {
+          const data108 = data3.sharedServiceSelectors;
+          if (Array.isArray(data108)) {
+            if (data108.length > 8) {
+              const err261 = {
+                instancePath: instancePath + '/spec/sharedServiceSelectors',
+                schemaPath: '#/properties/spec/properties/sharedServiceSelectors/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 8 },
+                message: 'must NOT have more than 8 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err261];
+              } else {
+                vErrors.push(err261);
+              }
+              errors++;
+            }
+            const len26 = data108.length;
+            for (let i31 = 0; i31 < len26; i31++) {
+              const data109 = data108[i31];
+              if (data109 && typeof data109 == 'object' && !Array.isArray(data109)) {
+                if (data109.namespace === undefined) {
+                  const err262 = {
+                    instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31,
+                    schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespace' },
+                    message: "must have required property '" + 'namespace' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err262];
+                  } else {
+                    vErrors.push(err262);
+                  }
+                  errors++;
+                }
+                if (data109.serviceSelector === undefined) {
+                  const err263 = {
+                    instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31,
+                    schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'serviceSelector' },
+                    message: "must have required property '" + 'serviceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err263];
+                  } else {
+                    vErrors.push(err263);
+                  }
+                  errors++;
+                }
+                if (data109.namespaceSelector === undefined) {
+                  const err264 = {
+                    instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31,
+                    schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err264];
+                  } else {
+                    vErrors.push(err264);
+                  }
+                  errors++;
+                }
+                for (const key29 in data109) {
+                  if (!(key29 === 'namespace' || key29 === 'serviceSelector' || key29 === 'namespaceSelector')) {
+                    const err265 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31,
+                      schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key29 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err265];
+                    } else {
+                      vErrors.push(err265);
+                    }
+                    errors++;
+                  }
+                }
+                if (data109.namespace !== undefined) {
+                  const data110 = data109.namespace;
+                  if (typeof data110 === 'string') {
+                    if (data110.length > 63) {
+                      const err266 = {
+                        instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31 + '/namespace',
+                        schemaPath:
+                          '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespace/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err266];
+                      } else {
+                        vErrors.push(err266);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err267 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31 + '/namespace',
+                      schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespace/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err267];
+                    } else {
+                      vErrors.push(err267);
+                    }
+                    errors++;
+                  }
+                }
+                if (data109.serviceSelector !== undefined) {
+                  const data111 = data109.serviceSelector;
+                  if (data111 && typeof data111 == 'object' && !Array.isArray(data111)) {
+                    for (const key30 in data111) {
+                      if (!(key30 === 'matchLabels' || key30 === 'matchExpressions')) {
+                        const err268 = {
+                          instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31 + '/serviceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key30 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err268];
+                        } else {
+                          vErrors.push(err268);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data111.matchLabels !== undefined) {
+                      const data112 = data111.matchLabels;
+                      if (data112 && typeof data112 == 'object' && !Array.isArray(data112)) {
+                        if (Object.keys(data112).length > 32) {
+                          const err269 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServiceSelectors/' + i31 + '/serviceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err269];
+                          } else {
+                            vErrors.push(err269);
+                          }
+                          errors++;
+                        }
+                        for (const key31 in data112) {
+                          const data113 = data112[key31];
+                          if (typeof data113 === 'string') {
+                            if (data113.length > 63) {
+                              const err270 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i31 +
+                                  '/serviceSelector/matchLabels/' +
+                                  key31.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err270];
+                              } else {
+                                vErrors.push(err270);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err271 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i31 +
+                                '/serviceSelector/matchLabels/' +
+                                key31.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err271];
+                            } else {
+                              vErrors.push(err271);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err272 = {
+                          instancePath:
+                            instancePath + '/spec/sharedServiceSelectors/' + i31 + '/serviceSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err272];
+                        } else {
+                          vErrors.push(err272);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data111.matchExpressions !== undefined) {
+                      const data114 = data111.matchExpressions;
+                      if (Array.isArray(data114)) {
+                        if (data114.length > 16) {
+                          const err273 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/sharedServiceSelectors/' +
+                              i31 +
+                              '/serviceSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err273];
+                          } else {
+                            vErrors.push(err273);
+                          }
+                          errors++;
+                        }
+                        const len27 = data114.length;
+                        for (let i32 = 0; i32 < len27; i32++) {
+                          const data115 = data114[i32];
+                          if (data115 && typeof data115 == 'object' && !Array.isArray(data115)) {
+                            if (data115.key === undefined) {
+                              const err274 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i31 +
+                                  '/serviceSelector/matchExpressions/' +
+                                  i32,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err274];
+                              } else {
+                                vErrors.push(err274);
+                              }
+                              errors++;
+                            }
+                            if (data115.operator === undefined) {
+                              const err275 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i31 +
+                                  '/serviceSelector/matchExpressions/' +
+                                  i32,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err275];
+                              } else {
+                                vErrors.push(err275);
+                              }
+                              errors++;
+                            }
+                            for (const key32 in data115) {
+                              if (!(key32 === 'key' || key32 === 'operator' || key32 === 'values')) {
+                                const err276 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i32,
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key32 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err276];
+                                } else {
+                                  vErrors.push(err276);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data115.key !== undefined) {
+                              const data116 = data115.key;
+                              if (typeof data116 === 'string') {
+                                if (data116.length > 317) {
+                                  const err277 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServiceSelectors/' +
+                                      i31 +
+                                      '/serviceSelector/matchExpressions/' +
+                                      i32 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err277];
+                                  } else {
+                                    vErrors.push(err277);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err278 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i32 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err278];
+                                } else {
+                                  vErrors.push(err278);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data115.operator !== undefined) {
+                              const data117 = data115.operator;
+                              if (typeof data117 !== 'string') {
+                                const err279 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i32 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err279];
+                                } else {
+                                  vErrors.push(err279);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data117 === 'In' ||
+                                  data117 === 'NotIn' ||
+                                  data117 === 'Exists' ||
+                                  data117 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err280 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i32 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema11.properties.spec.properties.sharedServiceSelectors.items.properties
+                                        .serviceSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err280];
+                                } else {
+                                  vErrors.push(err280);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data115.values !== undefined) {
+                              const data118 = data115.values;
+                              if (Array.isArray(data118)) {
+                                if (data118.length > 32) {
+                                  const err281 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServiceSelectors/' +
+                                      i31 +
+                                      '/serviceSelector/matchExpressions/' +
+                                      i32 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err281];
+                                  } else {
+                                    vErrors.push(err281);
+                                  }
+                                  errors++;
+                                }
+                                const len28 = data118.length;
+                                for (let i33 = 0; i33 < len28; i33++) {
+                                  const data119 = data118[i33];
+                                  if (typeof data119 === 'string') {
+                                    if (data119.length > 63) {
+                                      const err282 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/sharedServiceSelectors/' +
+                                          i31 +
+                                          '/serviceSelector/matchExpressions/' +
+                                          i32 +
+                                          '/values/' +
+                                          i33,
+                                        schemaPath:
+                                          '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err282];
+                                      } else {
+                                        vErrors.push(err282);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err283 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/sharedServiceSelectors/' +
+                                        i31 +
+                                        '/serviceSelector/matchExpressions/' +
+                                        i32 +
+                                        '/values/' +
+                                        i33,
+                                      schemaPath:
+                                        '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err283];
+                                    } else {
+                                      vErrors.push(err283);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err284 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/serviceSelector/matchExpressions/' +
+                                    i32 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err284];
+                                } else {
+                                  vErrors.push(err284);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err285 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i31 +
+                                '/serviceSelector/matchExpressions/' +
+                                i32,
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err285];
+                            } else {
+                              vErrors.push(err285);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err286 = {
+                          instancePath:
+                            instancePath + '/spec/sharedServiceSelectors/' + i31 + '/serviceSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err286];
+                        } else {
+                          vErrors.push(err286);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err287 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31 + '/serviceSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/sharedServiceSelectors/items/properties/serviceSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err287];
+                    } else {
+                      vErrors.push(err287);
+                    }
+                    errors++;
+                  }
+                }
+                if (data109.namespaceSelector !== undefined) {
+                  const data120 = data109.namespaceSelector;
+                  if (data120 && typeof data120 == 'object' && !Array.isArray(data120)) {
+                    for (const key33 in data120) {
+                      if (!(key33 === 'matchLabels' || key33 === 'matchExpressions')) {
+                        const err288 = {
+                          instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31 + '/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key33 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err288];
+                        } else {
+                          vErrors.push(err288);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data120.matchLabels !== undefined) {
+                      const data121 = data120.matchLabels;
+                      if (data121 && typeof data121 == 'object' && !Array.isArray(data121)) {
+                        if (Object.keys(data121).length > 32) {
+                          const err289 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServiceSelectors/' + i31 + '/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err289];
+                          } else {
+                            vErrors.push(err289);
+                          }
+                          errors++;
+                        }
+                        for (const key34 in data121) {
+                          const data122 = data121[key34];
+                          if (typeof data122 === 'string') {
+                            if (data122.length > 63) {
+                              const err290 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i31 +
+                                  '/namespaceSelector/matchLabels/' +
+                                  key34.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err290];
+                              } else {
+                                vErrors.push(err290);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err291 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i31 +
+                                '/namespaceSelector/matchLabels/' +
+                                key34.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err291];
+                            } else {
+                              vErrors.push(err291);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err292 = {
+                          instancePath:
+                            instancePath + '/spec/sharedServiceSelectors/' + i31 + '/namespaceSelector/matchLabels',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchLabels/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err292];
+                        } else {
+                          vErrors.push(err292);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data120.matchExpressions !== undefined) {
+                      const data123 = data120.matchExpressions;
+                      if (Array.isArray(data123)) {
+                        if (data123.length > 16) {
+                          const err293 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/sharedServiceSelectors/' +
+                              i31 +
+                              '/namespaceSelector/matchExpressions',
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/maxItems',
+                            keyword: 'maxItems',
+                            params: { limit: 16 },
+                            message: 'must NOT have more than 16 items',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err293];
+                          } else {
+                            vErrors.push(err293);
+                          }
+                          errors++;
+                        }
+                        const len29 = data123.length;
+                        for (let i34 = 0; i34 < len29; i34++) {
+                          const data124 = data123[i34];
+                          if (data124 && typeof data124 == 'object' && !Array.isArray(data124)) {
+                            if (data124.key === undefined) {
+                              const err294 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i31 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i34,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'key' },
+                                message: "must have required property '" + 'key' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err294];
+                              } else {
+                                vErrors.push(err294);
+                              }
+                              errors++;
+                            }
+                            if (data124.operator === undefined) {
+                              const err295 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i31 +
+                                  '/namespaceSelector/matchExpressions/' +
+                                  i34,
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/required',
+                                keyword: 'required',
+                                params: { missingProperty: 'operator' },
+                                message: "must have required property '" + 'operator' + "'",
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err295];
+                              } else {
+                                vErrors.push(err295);
+                              }
+                              errors++;
+                            }
+                            for (const key35 in data124) {
+                              if (!(key35 === 'key' || key35 === 'operator' || key35 === 'values')) {
+                                const err296 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i34,
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
+                                  keyword: 'additionalProperties',
+                                  params: { additionalProperty: key35 },
+                                  message: 'must NOT have additional properties',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err296];
+                                } else {
+                                  vErrors.push(err296);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data124.key !== undefined) {
+                              const data125 = data124.key;
+                              if (typeof data125 === 'string') {
+                                if (data125.length > 317) {
+                                  const err297 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServiceSelectors/' +
+                                      i31 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i34 +
+                                      '/key',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 317 },
+                                    message: 'must NOT have more than 317 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err297];
+                                  } else {
+                                    vErrors.push(err297);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err298 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i34 +
+                                    '/key',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err298];
+                                } else {
+                                  vErrors.push(err298);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data124.operator !== undefined) {
+                              const data126 = data124.operator;
+                              if (typeof data126 !== 'string') {
+                                const err299 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i34 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err299];
+                                } else {
+                                  vErrors.push(err299);
+                                }
+                                errors++;
+                              }
+                              if (
+                                !(
+                                  data126 === 'In' ||
+                                  data126 === 'NotIn' ||
+                                  data126 === 'Exists' ||
+                                  data126 === 'DoesNotExist'
+                                )
+                              ) {
+                                const err300 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i34 +
+                                    '/operator',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
+                                  keyword: 'enum',
+                                  params: {
+                                    allowedValues:
+                                      schema11.properties.spec.properties.sharedServiceSelectors.items.properties
+                                        .namespaceSelector.properties.matchExpressions.items.properties.operator.enum,
+                                  },
+                                  message: 'must be equal to one of the allowed values',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err300];
+                                } else {
+                                  vErrors.push(err300);
+                                }
+                                errors++;
+                              }
+                            }
+                            if (data124.values !== undefined) {
+                              const data127 = data124.values;
+                              if (Array.isArray(data127)) {
+                                if (data127.length > 32) {
+                                  const err301 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServiceSelectors/' +
+                                      i31 +
+                                      '/namespaceSelector/matchExpressions/' +
+                                      i34 +
+                                      '/values',
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                    keyword: 'maxItems',
+                                    params: { limit: 32 },
+                                    message: 'must NOT have more than 32 items',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err301];
+                                  } else {
+                                    vErrors.push(err301);
+                                  }
+                                  errors++;
+                                }
+                                const len30 = data127.length;
+                                for (let i35 = 0; i35 < len30; i35++) {
+                                  const data128 = data127[i35];
+                                  if (typeof data128 === 'string') {
+                                    if (data128.length > 63) {
+                                      const err302 = {
+                                        instancePath:
+                                          instancePath +
+                                          '/spec/sharedServiceSelectors/' +
+                                          i31 +
+                                          '/namespaceSelector/matchExpressions/' +
+                                          i34 +
+                                          '/values/' +
+                                          i35,
+                                        schemaPath:
+                                          '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                        keyword: 'maxLength',
+                                        params: { limit: 63 },
+                                        message: 'must NOT have more than 63 characters',
+                                      };
+                                      if (vErrors === null) {
+                                        vErrors = [err302];
+                                      } else {
+                                        vErrors.push(err302);
+                                      }
+                                      errors++;
+                                    }
+                                  } else {
+                                    const err303 = {
+                                      instancePath:
+                                        instancePath +
+                                        '/spec/sharedServiceSelectors/' +
+                                        i31 +
+                                        '/namespaceSelector/matchExpressions/' +
+                                        i34 +
+                                        '/values/' +
+                                        i35,
+                                      schemaPath:
+                                        '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
+                                      keyword: 'type',
+                                      params: { type: 'string' },
+                                      message: 'must be string',
+                                    };
+                                    if (vErrors === null) {
+                                      vErrors = [err303];
+                                    } else {
+                                      vErrors.push(err303);
+                                    }
+                                    errors++;
+                                  }
+                                }
+                              } else {
+                                const err304 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i31 +
+                                    '/namespaceSelector/matchExpressions/' +
+                                    i34 +
+                                    '/values',
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
+                                  keyword: 'type',
+                                  params: { type: 'array' },
+                                  message: 'must be array',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err304];
+                                } else {
+                                  vErrors.push(err304);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err305 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i31 +
+                                '/namespaceSelector/matchExpressions/' +
+                                i34,
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/items/type',
+                              keyword: 'type',
+                              params: { type: 'object' },
+                              message: 'must be object',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err305];
+                            } else {
+                              vErrors.push(err305);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err306 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/sharedServiceSelectors/' +
+                            i31 +
+                            '/namespaceSelector/matchExpressions',
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/properties/matchExpressions/type',
+                          keyword: 'type',
+                          params: { type: 'array' },
+                          message: 'must be array',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err306];
+                        } else {
+                          vErrors.push(err306);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err307 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31 + '/namespaceSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/sharedServiceSelectors/items/properties/namespaceSelector/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err307];
+                    } else {
+                      vErrors.push(err307);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err308 = {
+                  instancePath: instancePath + '/spec/sharedServiceSelectors/' + i31,
+                  schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err308];
+                } else {
+                  vErrors.push(err308);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err309 = {
+              instancePath: instancePath + '/spec/sharedServiceSelectors',
+              schemaPath: '#/properties/spec/properties/sharedServiceSelectors/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err309];
+            } else {
+              vErrors.push(err309);
             }
             errors++;
           }
         }
         if (data3.allowedPrivateCidrs !== undefined) {
-          const data87 = data3.allowedPrivateCidrs;
-          if (Array.isArray(data87)) {
-            if (data87.length > 64) {
-              const err213 = {
+          const data129 = data3.allowedPrivateCidrs;
+          if (Array.isArray(data129)) {
+            if (data129.length > 64) {
+              const err310 = {
                 instancePath: instancePath + '/spec/allowedPrivateCidrs',
                 schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/maxItems',
                 keyword: 'maxItems',
@@ -4403,14 +6567,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have more than 64 items',
               };
               if (vErrors === null) {
-                vErrors = [err213];
+                vErrors = [err310];
               } else {
-                vErrors.push(err213);
+                vErrors.push(err310);
               }
               errors++;
             }
-            if (data87.length < 1) {
-              const err214 = {
+            if (data129.length < 1) {
+              const err311 = {
                 instancePath: instancePath + '/spec/allowedPrivateCidrs',
                 schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/minItems',
                 keyword: 'minItems',
@@ -4418,78 +6582,78 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must NOT have fewer than 1 items',
               };
               if (vErrors === null) {
-                vErrors = [err214];
+                vErrors = [err311];
               } else {
-                vErrors.push(err214);
+                vErrors.push(err311);
               }
               errors++;
             }
-            const len21 = data87.length;
-            for (let i26 = 0; i26 < len21; i26++) {
-              const data88 = data87[i26];
-              if (typeof data88 === 'string') {
-                if (data88.length > 64) {
-                  const err215 = {
-                    instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i26,
+            const len31 = data129.length;
+            for (let i36 = 0; i36 < len31; i36++) {
+              const data130 = data129[i36];
+              if (typeof data130 === 'string') {
+                if (data130.length > 64) {
+                  const err312 = {
+                    instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i36,
                     schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/items/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 64 },
                     message: 'must NOT have more than 64 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err215];
+                    vErrors = [err312];
                   } else {
-                    vErrors.push(err215);
+                    vErrors.push(err312);
                   }
                   errors++;
                 }
               } else {
-                const err216 = {
-                  instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i26,
+                const err313 = {
+                  instancePath: instancePath + '/spec/allowedPrivateCidrs/' + i36,
                   schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/items/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err216];
+                  vErrors = [err313];
                 } else {
-                  vErrors.push(err216);
+                  vErrors.push(err313);
                 }
                 errors++;
               }
             }
-            let i27 = data87.length;
+            let i37 = data129.length;
             let j5;
-            if (i27 > 1) {
+            if (i37 > 1) {
               const indices5 = {};
-              for (; i27--; ) {
-                const item5 = data87[i27];
+              for (; i37--; ) {
+                const item5 = data129[i37];
                 if (typeof item5 !== 'string') {
                   continue;
                 }
                 if (typeof indices5[item5] == 'number') {
                   j5 = indices5[item5];
-                  const err217 = {
+                  const err314 = {
                     instancePath: instancePath + '/spec/allowedPrivateCidrs',
                     schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/uniqueItems',
                     keyword: 'uniqueItems',
-                    params: { i: i27, j: j5 },
-                    message: 'must NOT have duplicate items (items ## ' + j5 + ' and ' + i27 + ' are identical)',
+                    params: { i: i37, j: j5 },
+                    message: 'must NOT have duplicate items (items ## ' + j5 + ' and ' + i37 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err217];
+                    vErrors = [err314];
                   } else {
-                    vErrors.push(err217);
+                    vErrors.push(err314);
                   }
                   errors++;
                   break;
                 }
-                indices5[item5] = i27;
+                indices5[item5] = i37;
               }
             }
           } else {
-            const err218 = {
+            const err315 = {
               instancePath: instancePath + '/spec/allowedPrivateCidrs',
               schemaPath: '#/properties/spec/properties/allowedPrivateCidrs/type',
               keyword: 'type',
@@ -4497,17 +6661,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err218];
+              vErrors = [err315];
             } else {
-              vErrors.push(err218);
+              vErrors.push(err315);
             }
             errors++;
           }
         }
         if (data3.connectionsPerNode !== undefined) {
-          const data89 = data3.connectionsPerNode;
-          if (!(typeof data89 == 'number' && !(data89 % 1) && !isNaN(data89) && isFinite(data89))) {
-            const err219 = {
+          const data131 = data3.connectionsPerNode;
+          if (!(typeof data131 == 'number' && !(data131 % 1) && !isNaN(data131) && isFinite(data131))) {
+            const err316 = {
               instancePath: instancePath + '/spec/connectionsPerNode',
               schemaPath: '#/properties/spec/properties/connectionsPerNode/type',
               keyword: 'type',
@@ -4515,15 +6679,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be integer',
             };
             if (vErrors === null) {
-              vErrors = [err219];
+              vErrors = [err316];
             } else {
-              vErrors.push(err219);
+              vErrors.push(err316);
             }
             errors++;
           }
-          if (typeof data89 == 'number' && isFinite(data89)) {
-            if (data89 > 1048576 || isNaN(data89)) {
-              const err220 = {
+          if (typeof data131 == 'number' && isFinite(data131)) {
+            if (data131 > 1048576 || isNaN(data131)) {
+              const err317 = {
                 instancePath: instancePath + '/spec/connectionsPerNode',
                 schemaPath: '#/properties/spec/properties/connectionsPerNode/maximum',
                 keyword: 'maximum',
@@ -4531,14 +6695,14 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be <= 1048576',
               };
               if (vErrors === null) {
-                vErrors = [err220];
+                vErrors = [err317];
               } else {
-                vErrors.push(err220);
+                vErrors.push(err317);
               }
               errors++;
             }
-            if (data89 < 1 || isNaN(data89)) {
-              const err221 = {
+            if (data131 < 1 || isNaN(data131)) {
+              const err318 = {
                 instancePath: instancePath + '/spec/connectionsPerNode',
                 schemaPath: '#/properties/spec/properties/connectionsPerNode/minimum',
                 keyword: 'minimum',
@@ -4546,16 +6710,16 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
                 message: 'must be >= 1',
               };
               if (vErrors === null) {
-                vErrors = [err221];
+                vErrors = [err318];
               } else {
-                vErrors.push(err221);
+                vErrors.push(err318);
               }
               errors++;
             }
           }
         }
       } else {
-        const err222 = {
+        const err319 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -4563,17 +6727,17 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err222];
+          vErrors = [err319];
         } else {
-          vErrors.push(err222);
+          vErrors.push(err319);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data90 = data.status;
-      if (!(data90 && typeof data90 == 'object' && !Array.isArray(data90))) {
-        const err223 = {
+      const data132 = data.status;
+      if (!(data132 && typeof data132 == 'object' && !Array.isArray(data132))) {
+        const err320 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -4581,15 +6745,15 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err223];
+          vErrors = [err320];
         } else {
-          vErrors.push(err223);
+          vErrors.push(err320);
         }
         errors++;
       }
     }
   } else {
-    const err224 = {
+    const err321 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -4597,9 +6761,9 @@ function validate10(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err224];
+      vErrors = [err321];
     } else {
-      vErrors.push(err224);
+      vErrors.push(err321);
     }
     errors++;
   }
@@ -12423,6 +14587,32 @@ const schema15 = {
               uniqueItems: true,
               items: { type: 'string', maxLength: 64 },
             },
+            exposedNodeSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: {
+                  type: 'object',
+                  maxProperties: 32,
+                  additionalProperties: { type: 'string', maxLength: 63 },
+                },
+                matchExpressions: {
+                  type: 'array',
+                  maxItems: 16,
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string', maxLength: 317 },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                    },
+                    required: ['key', 'operator'],
+                    additionalProperties: false,
+                  },
+                },
+              },
+              required: [],
+              additionalProperties: false,
+            },
             connectionsPerNode: { type: 'integer', minimum: 1, maximum: 1048576 },
           },
           required: [],
@@ -13340,6 +15530,7 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   key4 === 'platformAccess' ||
                   key4 === 'clusterServices' ||
                   key4 === 'allowedPrivateCidrs' ||
+                  key4 === 'exposedNodeSelector' ||
                   key4 === 'connectionsPerNode'
                 )
               ) {
@@ -15050,10 +17241,398 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 errors++;
               }
             }
+            if (data15.exposedNodeSelector !== undefined) {
+              const data48 = data15.exposedNodeSelector;
+              if (data48 && typeof data48 == 'object' && !Array.isArray(data48)) {
+                for (const key15 in data48) {
+                  if (!(key15 === 'matchLabels' || key15 === 'matchExpressions')) {
+                    const err122 = {
+                      instancePath: instancePath + '/spec/vpc/exposedNodeSelector',
+                      schemaPath:
+                        '#/properties/spec/properties/vpc/properties/exposedNodeSelector/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key15 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err122];
+                    } else {
+                      vErrors.push(err122);
+                    }
+                    errors++;
+                  }
+                }
+                if (data48.matchLabels !== undefined) {
+                  const data49 = data48.matchLabels;
+                  if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
+                    if (Object.keys(data49).length > 32) {
+                      const err123 = {
+                        instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchLabels',
+                        schemaPath:
+                          '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchLabels/maxProperties',
+                        keyword: 'maxProperties',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 properties',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err123];
+                      } else {
+                        vErrors.push(err123);
+                      }
+                      errors++;
+                    }
+                    for (const key16 in data49) {
+                      const data50 = data49[key16];
+                      if (typeof data50 === 'string') {
+                        if (data50.length > 63) {
+                          const err124 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/vpc/exposedNodeSelector/matchLabels/' +
+                              key16.replace(/~/g, '~0').replace(/\//g, '~1'),
+                            schemaPath:
+                              '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchLabels/additionalProperties/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err124];
+                          } else {
+                            vErrors.push(err124);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err125 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/vpc/exposedNodeSelector/matchLabels/' +
+                            key16.replace(/~/g, '~0').replace(/\//g, '~1'),
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchLabels/additionalProperties/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err125];
+                        } else {
+                          vErrors.push(err125);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err126 = {
+                      instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchLabels',
+                      schemaPath:
+                        '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchLabels/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err126];
+                    } else {
+                      vErrors.push(err126);
+                    }
+                    errors++;
+                  }
+                }
+                if (data48.matchExpressions !== undefined) {
+                  const data51 = data48.matchExpressions;
+                  if (Array.isArray(data51)) {
+                    if (data51.length > 16) {
+                      const err127 = {
+                        instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions',
+                        schemaPath:
+                          '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err127];
+                      } else {
+                        vErrors.push(err127);
+                      }
+                      errors++;
+                    }
+                    const len10 = data51.length;
+                    for (let i11 = 0; i11 < len10; i11++) {
+                      const data52 = data51[i11];
+                      if (data52 && typeof data52 == 'object' && !Array.isArray(data52)) {
+                        if (data52.key === undefined) {
+                          const err128 = {
+                            instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11,
+                            schemaPath:
+                              '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'key' },
+                            message: "must have required property '" + 'key' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err128];
+                          } else {
+                            vErrors.push(err128);
+                          }
+                          errors++;
+                        }
+                        if (data52.operator === undefined) {
+                          const err129 = {
+                            instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11,
+                            schemaPath:
+                              '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'operator' },
+                            message: "must have required property '" + 'operator' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err129];
+                          } else {
+                            vErrors.push(err129);
+                          }
+                          errors++;
+                        }
+                        for (const key17 in data52) {
+                          if (!(key17 === 'key' || key17 === 'operator' || key17 === 'values')) {
+                            const err130 = {
+                              instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11,
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key17 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err130];
+                            } else {
+                              vErrors.push(err130);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data52.key !== undefined) {
+                          const data53 = data52.key;
+                          if (typeof data53 === 'string') {
+                            if (data53.length > 317) {
+                              const err131 = {
+                                instancePath:
+                                  instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11 + '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err131];
+                              } else {
+                                vErrors.push(err131);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err132 = {
+                              instancePath:
+                                instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11 + '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err132];
+                            } else {
+                              vErrors.push(err132);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data52.operator !== undefined) {
+                          const data54 = data52.operator;
+                          if (typeof data54 !== 'string') {
+                            const err133 = {
+                              instancePath:
+                                instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/operator/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err133];
+                            } else {
+                              vErrors.push(err133);
+                            }
+                            errors++;
+                          }
+                          if (
+                            !(data54 === 'In' || data54 === 'NotIn' || data54 === 'Exists' || data54 === 'DoesNotExist')
+                          ) {
+                            const err134 = {
+                              instancePath:
+                                instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11 + '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/operator/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema15.properties.spec.properties.vpc.properties.exposedNodeSelector.properties
+                                    .matchExpressions.items.properties.operator.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err134];
+                            } else {
+                              vErrors.push(err134);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data52.values !== undefined) {
+                          const data55 = data52.values;
+                          if (Array.isArray(data55)) {
+                            if (data55.length > 32) {
+                              const err135 = {
+                                instancePath:
+                                  instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11 + '/values',
+                                schemaPath:
+                                  '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 32 },
+                                message: 'must NOT have more than 32 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err135];
+                              } else {
+                                vErrors.push(err135);
+                              }
+                              errors++;
+                            }
+                            const len11 = data55.length;
+                            for (let i12 = 0; i12 < len11; i12++) {
+                              const data56 = data55[i12];
+                              if (typeof data56 === 'string') {
+                                if (data56.length > 63) {
+                                  const err136 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/vpc/exposedNodeSelector/matchExpressions/' +
+                                      i11 +
+                                      '/values/' +
+                                      i12,
+                                    schemaPath:
+                                      '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 63 },
+                                    message: 'must NOT have more than 63 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err136];
+                                  } else {
+                                    vErrors.push(err136);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err137 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/vpc/exposedNodeSelector/matchExpressions/' +
+                                    i11 +
+                                    '/values/' +
+                                    i12,
+                                  schemaPath:
+                                    '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err137];
+                                } else {
+                                  vErrors.push(err137);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err138 = {
+                              instancePath:
+                                instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11 + '/values',
+                              schemaPath:
+                                '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/properties/values/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err138];
+                            } else {
+                              vErrors.push(err138);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err139 = {
+                          instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions/' + i11,
+                          schemaPath:
+                            '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err139];
+                        } else {
+                          vErrors.push(err139);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err140 = {
+                      instancePath: instancePath + '/spec/vpc/exposedNodeSelector/matchExpressions',
+                      schemaPath:
+                        '#/properties/spec/properties/vpc/properties/exposedNodeSelector/properties/matchExpressions/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err140];
+                    } else {
+                      vErrors.push(err140);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err141 = {
+                  instancePath: instancePath + '/spec/vpc/exposedNodeSelector',
+                  schemaPath: '#/properties/spec/properties/vpc/properties/exposedNodeSelector/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err141];
+                } else {
+                  vErrors.push(err141);
+                }
+                errors++;
+              }
+            }
             if (data15.connectionsPerNode !== undefined) {
-              const data48 = data15.connectionsPerNode;
-              if (!(typeof data48 == 'number' && !(data48 % 1) && !isNaN(data48) && isFinite(data48))) {
-                const err122 = {
+              const data57 = data15.connectionsPerNode;
+              if (!(typeof data57 == 'number' && !(data57 % 1) && !isNaN(data57) && isFinite(data57))) {
+                const err142 = {
                   instancePath: instancePath + '/spec/vpc/connectionsPerNode',
                   schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/type',
                   keyword: 'type',
@@ -15061,15 +17640,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be integer',
                 };
                 if (vErrors === null) {
-                  vErrors = [err122];
+                  vErrors = [err142];
                 } else {
-                  vErrors.push(err122);
+                  vErrors.push(err142);
                 }
                 errors++;
               }
-              if (typeof data48 == 'number' && isFinite(data48)) {
-                if (data48 > 1048576 || isNaN(data48)) {
-                  const err123 = {
+              if (typeof data57 == 'number' && isFinite(data57)) {
+                if (data57 > 1048576 || isNaN(data57)) {
+                  const err143 = {
                     instancePath: instancePath + '/spec/vpc/connectionsPerNode',
                     schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/maximum',
                     keyword: 'maximum',
@@ -15077,14 +17656,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be <= 1048576',
                   };
                   if (vErrors === null) {
-                    vErrors = [err123];
+                    vErrors = [err143];
                   } else {
-                    vErrors.push(err123);
+                    vErrors.push(err143);
                   }
                   errors++;
                 }
-                if (data48 < 1 || isNaN(data48)) {
-                  const err124 = {
+                if (data57 < 1 || isNaN(data57)) {
+                  const err144 = {
                     instancePath: instancePath + '/spec/vpc/connectionsPerNode',
                     schemaPath: '#/properties/spec/properties/vpc/properties/connectionsPerNode/minimum',
                     keyword: 'minimum',
@@ -15092,16 +17671,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: 'must be >= 1',
                   };
                   if (vErrors === null) {
-                    vErrors = [err124];
+                    vErrors = [err144];
                   } else {
-                    vErrors.push(err124);
+                    vErrors.push(err144);
                   }
                   errors++;
                 }
               }
             }
           } else {
-            const err125 = {
+            const err145 = {
               instancePath: instancePath + '/spec/vpc',
               schemaPath: '#/properties/spec/properties/vpc/type',
               keyword: 'type',
@@ -15109,18 +17688,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err125];
+              vErrors = [err145];
             } else {
-              vErrors.push(err125);
+              vErrors.push(err145);
             }
             errors++;
           }
         }
         if (data3.subnet !== undefined) {
-          const data49 = data3.subnet;
-          if (data49 && typeof data49 == 'object' && !Array.isArray(data49)) {
-            if (data49.qos === undefined) {
-              const err126 = {
+          const data58 = data3.subnet;
+          if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
+            if (data58.qos === undefined) {
+              const err146 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -15128,14 +17707,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'qos' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err126];
+                vErrors = [err146];
               } else {
-                vErrors.push(err126);
+                vErrors.push(err146);
               }
               errors++;
             }
-            if (data49.dhcp === undefined) {
-              const err127 = {
+            if (data58.dhcp === undefined) {
+              const err147 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -15143,14 +17722,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'dhcp' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err127];
+                vErrors = [err147];
               } else {
-                vErrors.push(err127);
+                vErrors.push(err147);
               }
               errors++;
             }
-            if (data49.retain === undefined) {
-              const err128 = {
+            if (data58.retain === undefined) {
+              const err148 = {
                 instancePath: instancePath + '/spec/subnet',
                 schemaPath: '#/properties/spec/properties/subnet/required',
                 keyword: 'required',
@@ -15158,391 +17737,41 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                 message: "must have required property '" + 'retain' + "'",
               };
               if (vErrors === null) {
-                vErrors = [err128];
+                vErrors = [err148];
               } else {
-                vErrors.push(err128);
+                vErrors.push(err148);
               }
               errors++;
             }
-            for (const key15 in data49) {
+            for (const key18 in data58) {
               if (
-                !(key15 === 'qos' || key15 === 'dhcp' || key15 === 'retain' || key15 === 'mtu' || key15 === 'limits')
+                !(key18 === 'qos' || key18 === 'dhcp' || key18 === 'retain' || key18 === 'mtu' || key18 === 'limits')
               ) {
-                const err129 = {
+                const err149 = {
                   instancePath: instancePath + '/spec/subnet',
                   schemaPath: '#/properties/spec/properties/subnet/additionalProperties',
                   keyword: 'additionalProperties',
-                  params: { additionalProperty: key15 },
+                  params: { additionalProperty: key18 },
                   message: 'must NOT have additional properties',
                 };
                 if (vErrors === null) {
-                  vErrors = [err129];
+                  vErrors = [err149];
                 } else {
-                  vErrors.push(err129);
+                  vErrors.push(err149);
                 }
                 errors++;
               }
             }
-            if (data49.qos !== undefined) {
-              const data50 = data49.qos;
-              if (data50 && typeof data50 == 'object' && !Array.isArray(data50)) {
-                if (data50.marking === undefined) {
-                  const err130 = {
+            if (data58.qos !== undefined) {
+              const data59 = data58.qos;
+              if (data59 && typeof data59 == 'object' && !Array.isArray(data59)) {
+                if (data59.marking === undefined) {
+                  const err150 = {
                     instancePath: instancePath + '/spec/subnet/qos',
                     schemaPath: '#/properties/spec/properties/subnet/properties/qos/required',
                     keyword: 'required',
                     params: { missingProperty: 'marking' },
                     message: "must have required property '" + 'marking' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err130];
-                  } else {
-                    vErrors.push(err130);
-                  }
-                  errors++;
-                }
-                for (const key16 in data50) {
-                  if (!(key16 === 'ingress' || key16 === 'egress' || key16 === 'marking')) {
-                    const err131 = {
-                      instancePath: instancePath + '/spec/subnet/qos',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key16 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err131];
-                    } else {
-                      vErrors.push(err131);
-                    }
-                    errors++;
-                  }
-                }
-                if (data50.ingress !== undefined) {
-                  const data51 = data50.ingress;
-                  if (data51 && typeof data51 == 'object' && !Array.isArray(data51)) {
-                    if (data51.rate === undefined) {
-                      const err132 = {
-                        instancePath: instancePath + '/spec/subnet/qos/ingress',
-                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err132];
-                      } else {
-                        vErrors.push(err132);
-                      }
-                      errors++;
-                    }
-                    for (const key17 in data51) {
-                      if (!(key17 === 'rate' || key17 === 'burst')) {
-                        const err133 = {
-                          instancePath: instancePath + '/spec/subnet/qos/ingress',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key17 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err133];
-                        } else {
-                          vErrors.push(err133);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data51.rate !== undefined) {
-                      const data52 = data51.rate;
-                      if (typeof data52 === 'string') {
-                        if (data52.length > 32) {
-                          const err134 = {
-                            instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err134];
-                          } else {
-                            vErrors.push(err134);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err135 = {
-                          instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err135];
-                        } else {
-                          vErrors.push(err135);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data51.burst !== undefined) {
-                      const data53 = data51.burst;
-                      if (typeof data53 === 'string') {
-                        if (data53.length > 32) {
-                          const err136 = {
-                            instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err136];
-                          } else {
-                            vErrors.push(err136);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err137 = {
-                          instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err137];
-                        } else {
-                          vErrors.push(err137);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err138 = {
-                      instancePath: instancePath + '/spec/subnet/qos/ingress',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err138];
-                    } else {
-                      vErrors.push(err138);
-                    }
-                    errors++;
-                  }
-                }
-                if (data50.egress !== undefined) {
-                  const data54 = data50.egress;
-                  if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
-                    if (data54.rate === undefined) {
-                      const err139 = {
-                        instancePath: instancePath + '/spec/subnet/qos/egress',
-                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err139];
-                      } else {
-                        vErrors.push(err139);
-                      }
-                      errors++;
-                    }
-                    for (const key18 in data54) {
-                      if (!(key18 === 'rate' || key18 === 'burst')) {
-                        const err140 = {
-                          instancePath: instancePath + '/spec/subnet/qos/egress',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key18 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err140];
-                        } else {
-                          vErrors.push(err140);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data54.rate !== undefined) {
-                      const data55 = data54.rate;
-                      if (typeof data55 === 'string') {
-                        if (data55.length > 32) {
-                          const err141 = {
-                            instancePath: instancePath + '/spec/subnet/qos/egress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err141];
-                          } else {
-                            vErrors.push(err141);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err142 = {
-                          instancePath: instancePath + '/spec/subnet/qos/egress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err142];
-                        } else {
-                          vErrors.push(err142);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data54.burst !== undefined) {
-                      const data56 = data54.burst;
-                      if (typeof data56 === 'string') {
-                        if (data56.length > 32) {
-                          const err143 = {
-                            instancePath: instancePath + '/spec/subnet/qos/egress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err143];
-                          } else {
-                            vErrors.push(err143);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err144 = {
-                          instancePath: instancePath + '/spec/subnet/qos/egress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err144];
-                        } else {
-                          vErrors.push(err144);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err145 = {
-                      instancePath: instancePath + '/spec/subnet/qos/egress',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err145];
-                    } else {
-                      vErrors.push(err145);
-                    }
-                    errors++;
-                  }
-                }
-                if (data50.marking !== undefined) {
-                  const data57 = data50.marking;
-                  if (typeof data57 !== 'string') {
-                    const err146 = {
-                      instancePath: instancePath + '/spec/subnet/qos/marking',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/type',
-                      keyword: 'type',
-                      params: { type: 'string' },
-                      message: 'must be string',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err146];
-                    } else {
-                      vErrors.push(err146);
-                    }
-                    errors++;
-                  }
-                  if (!(data57 === 'Allowed' || data57 === 'Denied')) {
-                    const err147 = {
-                      instancePath: instancePath + '/spec/subnet/qos/marking',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/enum',
-                      keyword: 'enum',
-                      params: {
-                        allowedValues:
-                          schema15.properties.spec.properties.subnet.properties.qos.properties.marking.enum,
-                      },
-                      message: 'must be equal to one of the allowed values',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err147];
-                    } else {
-                      vErrors.push(err147);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err148 = {
-                  instancePath: instancePath + '/spec/subnet/qos',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/qos/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err148];
-                } else {
-                  vErrors.push(err148);
-                }
-                errors++;
-              }
-            }
-            if (data49.dhcp !== undefined) {
-              const data58 = data49.dhcp;
-              if (data58 && typeof data58 == 'object' && !Array.isArray(data58)) {
-                if (data58.mode === undefined) {
-                  const err149 = {
-                    instancePath: instancePath + '/spec/subnet/dhcp',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'mode' },
-                    message: "must have required property '" + 'mode' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err149];
-                  } else {
-                    vErrors.push(err149);
-                  }
-                  errors++;
-                }
-                if (data58.leaseSeconds === undefined) {
-                  const err150 = {
-                    instancePath: instancePath + '/spec/subnet/dhcp',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'leaseSeconds' },
-                    message: "must have required property '" + 'leaseSeconds' + "'",
                   };
                   if (vErrors === null) {
                     vErrors = [err150];
@@ -15551,19 +17780,11 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   }
                   errors++;
                 }
-                for (const key19 in data58) {
-                  if (
-                    !(
-                      key19 === 'mode' ||
-                      key19 === 'leaseSeconds' ||
-                      key19 === 'dnsServers' ||
-                      key19 === 'searchDomains' ||
-                      key19 === 'ntpServers'
-                    )
-                  ) {
+                for (const key19 in data59) {
+                  if (!(key19 === 'ingress' || key19 === 'egress' || key19 === 'marking')) {
                     const err151 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/additionalProperties',
+                      instancePath: instancePath + '/spec/subnet/qos',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key19 },
                       message: 'must NOT have additional properties',
@@ -15576,10 +17797,368 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data58.mode !== undefined) {
-                  const data59 = data58.mode;
-                  if (typeof data59 !== 'string') {
-                    const err152 = {
+                if (data59.ingress !== undefined) {
+                  const data60 = data59.ingress;
+                  if (data60 && typeof data60 == 'object' && !Array.isArray(data60)) {
+                    if (data60.rate === undefined) {
+                      const err152 = {
+                        instancePath: instancePath + '/spec/subnet/qos/ingress',
+                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err152];
+                      } else {
+                        vErrors.push(err152);
+                      }
+                      errors++;
+                    }
+                    for (const key20 in data60) {
+                      if (!(key20 === 'rate' || key20 === 'burst')) {
+                        const err153 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key20 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err153];
+                        } else {
+                          vErrors.push(err153);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data60.rate !== undefined) {
+                      const data61 = data60.rate;
+                      if (typeof data61 === 'string') {
+                        if (data61.length > 32) {
+                          const err154 = {
+                            instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err154];
+                          } else {
+                            vErrors.push(err154);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err155 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err155];
+                        } else {
+                          vErrors.push(err155);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data60.burst !== undefined) {
+                      const data62 = data60.burst;
+                      if (typeof data62 === 'string') {
+                        if (data62.length > 32) {
+                          const err156 = {
+                            instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err156];
+                          } else {
+                            vErrors.push(err156);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err157 = {
+                          instancePath: instancePath + '/spec/subnet/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err157];
+                        } else {
+                          vErrors.push(err157);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err158 = {
+                      instancePath: instancePath + '/spec/subnet/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err158];
+                    } else {
+                      vErrors.push(err158);
+                    }
+                    errors++;
+                  }
+                }
+                if (data59.egress !== undefined) {
+                  const data63 = data59.egress;
+                  if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                    if (data63.rate === undefined) {
+                      const err159 = {
+                        instancePath: instancePath + '/spec/subnet/qos/egress',
+                        schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err159];
+                      } else {
+                        vErrors.push(err159);
+                      }
+                      errors++;
+                    }
+                    for (const key21 in data63) {
+                      if (!(key21 === 'rate' || key21 === 'burst')) {
+                        const err160 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key21 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err160];
+                        } else {
+                          vErrors.push(err160);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data63.rate !== undefined) {
+                      const data64 = data63.rate;
+                      if (typeof data64 === 'string') {
+                        if (data64.length > 32) {
+                          const err161 = {
+                            instancePath: instancePath + '/spec/subnet/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err161];
+                          } else {
+                            vErrors.push(err161);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err162 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err162];
+                        } else {
+                          vErrors.push(err162);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data63.burst !== undefined) {
+                      const data65 = data63.burst;
+                      if (typeof data65 === 'string') {
+                        if (data65.length > 32) {
+                          const err163 = {
+                            instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err163];
+                          } else {
+                            vErrors.push(err163);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err164 = {
+                          instancePath: instancePath + '/spec/subnet/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err164];
+                        } else {
+                          vErrors.push(err164);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err165 = {
+                      instancePath: instancePath + '/spec/subnet/qos/egress',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/egress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err165];
+                    } else {
+                      vErrors.push(err165);
+                    }
+                    errors++;
+                  }
+                }
+                if (data59.marking !== undefined) {
+                  const data66 = data59.marking;
+                  if (typeof data66 !== 'string') {
+                    const err166 = {
+                      instancePath: instancePath + '/spec/subnet/qos/marking',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/type',
+                      keyword: 'type',
+                      params: { type: 'string' },
+                      message: 'must be string',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err166];
+                    } else {
+                      vErrors.push(err166);
+                    }
+                    errors++;
+                  }
+                  if (!(data66 === 'Allowed' || data66 === 'Denied')) {
+                    const err167 = {
+                      instancePath: instancePath + '/spec/subnet/qos/marking',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/qos/properties/marking/enum',
+                      keyword: 'enum',
+                      params: {
+                        allowedValues:
+                          schema15.properties.spec.properties.subnet.properties.qos.properties.marking.enum,
+                      },
+                      message: 'must be equal to one of the allowed values',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err167];
+                    } else {
+                      vErrors.push(err167);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err168 = {
+                  instancePath: instancePath + '/spec/subnet/qos',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/qos/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err168];
+                } else {
+                  vErrors.push(err168);
+                }
+                errors++;
+              }
+            }
+            if (data58.dhcp !== undefined) {
+              const data67 = data58.dhcp;
+              if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
+                if (data67.mode === undefined) {
+                  const err169 = {
+                    instancePath: instancePath + '/spec/subnet/dhcp',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'mode' },
+                    message: "must have required property '" + 'mode' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err169];
+                  } else {
+                    vErrors.push(err169);
+                  }
+                  errors++;
+                }
+                if (data67.leaseSeconds === undefined) {
+                  const err170 = {
+                    instancePath: instancePath + '/spec/subnet/dhcp',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'leaseSeconds' },
+                    message: "must have required property '" + 'leaseSeconds' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err170];
+                  } else {
+                    vErrors.push(err170);
+                  }
+                  errors++;
+                }
+                for (const key22 in data67) {
+                  if (
+                    !(
+                      key22 === 'mode' ||
+                      key22 === 'leaseSeconds' ||
+                      key22 === 'dnsServers' ||
+                      key22 === 'searchDomains' ||
+                      key22 === 'ntpServers'
+                    )
+                  ) {
+                    const err171 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key22 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err171];
+                    } else {
+                      vErrors.push(err171);
+                    }
+                    errors++;
+                  }
+                }
+                if (data67.mode !== undefined) {
+                  const data68 = data67.mode;
+                  if (typeof data68 !== 'string') {
+                    const err172 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/mode',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/type',
                       keyword: 'type',
@@ -15587,14 +18166,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err152];
+                      vErrors = [err172];
                     } else {
-                      vErrors.push(err152);
+                      vErrors.push(err172);
                     }
                     errors++;
                   }
-                  if (!(data59 === 'Enabled' || data59 === 'Disabled')) {
-                    const err153 = {
+                  if (!(data68 === 'Enabled' || data68 === 'Disabled')) {
+                    const err173 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/mode',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/mode/enum',
                       keyword: 'enum',
@@ -15604,17 +18183,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err153];
+                      vErrors = [err173];
                     } else {
-                      vErrors.push(err153);
+                      vErrors.push(err173);
                     }
                     errors++;
                   }
                 }
-                if (data58.leaseSeconds !== undefined) {
-                  const data60 = data58.leaseSeconds;
-                  if (!(typeof data60 == 'number' && !(data60 % 1) && !isNaN(data60) && isFinite(data60))) {
-                    const err154 = {
+                if (data67.leaseSeconds !== undefined) {
+                  const data69 = data67.leaseSeconds;
+                  if (!(typeof data69 == 'number' && !(data69 % 1) && !isNaN(data69) && isFinite(data69))) {
+                    const err174 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/type',
                       keyword: 'type',
@@ -15622,15 +18201,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be integer',
                     };
                     if (vErrors === null) {
-                      vErrors = [err154];
+                      vErrors = [err174];
                     } else {
-                      vErrors.push(err154);
+                      vErrors.push(err174);
                     }
                     errors++;
                   }
-                  if (typeof data60 == 'number' && isFinite(data60)) {
-                    if (data60 > 31536000 || isNaN(data60)) {
-                      const err155 = {
+                  if (typeof data69 == 'number' && isFinite(data69)) {
+                    if (data69 > 31536000 || isNaN(data69)) {
+                      const err175 = {
                         instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
                         schemaPath:
                           '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/maximum',
@@ -15639,14 +18218,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must be <= 31536000',
                       };
                       if (vErrors === null) {
-                        vErrors = [err155];
+                        vErrors = [err175];
                       } else {
-                        vErrors.push(err155);
+                        vErrors.push(err175);
                       }
                       errors++;
                     }
-                    if (data60 < 60 || isNaN(data60)) {
-                      const err156 = {
+                    if (data69 < 60 || isNaN(data69)) {
+                      const err176 = {
                         instancePath: instancePath + '/spec/subnet/dhcp/leaseSeconds',
                         schemaPath:
                           '#/properties/spec/properties/subnet/properties/dhcp/properties/leaseSeconds/minimum',
@@ -15655,19 +18234,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must be >= 60',
                       };
                       if (vErrors === null) {
-                        vErrors = [err156];
+                        vErrors = [err176];
                       } else {
-                        vErrors.push(err156);
+                        vErrors.push(err176);
                       }
                       errors++;
                     }
                   }
                 }
-                if (data58.dnsServers !== undefined) {
-                  const data61 = data58.dnsServers;
-                  if (Array.isArray(data61)) {
-                    if (data61.length > 4) {
-                      const err157 = {
+                if (data67.dnsServers !== undefined) {
+                  const data70 = data67.dnsServers;
+                  if (Array.isArray(data70)) {
+                    if (data70.length > 4) {
+                      const err177 = {
                         instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
                         schemaPath:
                           '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/maxItems',
@@ -15676,19 +18255,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 4 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err157];
+                        vErrors = [err177];
                       } else {
-                        vErrors.push(err157);
+                        vErrors.push(err177);
                       }
                       errors++;
                     }
-                    const len10 = data61.length;
-                    for (let i11 = 0; i11 < len10; i11++) {
-                      const data62 = data61[i11];
-                      if (typeof data62 === 'string') {
-                        if (data62.length > 64) {
-                          const err158 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i11,
+                    const len12 = data70.length;
+                    for (let i13 = 0; i13 < len12; i13++) {
+                      const data71 = data70[i13];
+                      if (typeof data71 === 'string') {
+                        if (data71.length > 64) {
+                          const err178 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i13,
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/maxLength',
                             keyword: 'maxLength',
@@ -15696,15 +18275,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 64 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err158];
+                            vErrors = [err178];
                           } else {
-                            vErrors.push(err158);
+                            vErrors.push(err178);
                           }
                           errors++;
                         }
                       } else {
-                        const err159 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i11,
+                        const err179 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/dnsServers/' + i13,
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/items/type',
                           keyword: 'type',
@@ -15712,15 +18291,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err159];
+                          vErrors = [err179];
                         } else {
-                          vErrors.push(err159);
+                          vErrors.push(err179);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err160 = {
+                    const err180 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/dnsServers',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/dnsServers/type',
                       keyword: 'type',
@@ -15728,18 +18307,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err160];
+                      vErrors = [err180];
                     } else {
-                      vErrors.push(err160);
+                      vErrors.push(err180);
                     }
                     errors++;
                   }
                 }
-                if (data58.searchDomains !== undefined) {
-                  const data63 = data58.searchDomains;
-                  if (Array.isArray(data63)) {
-                    if (data63.length > 8) {
-                      const err161 = {
+                if (data67.searchDomains !== undefined) {
+                  const data72 = data67.searchDomains;
+                  if (Array.isArray(data72)) {
+                    if (data72.length > 8) {
+                      const err181 = {
                         instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
                         schemaPath:
                           '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/maxItems',
@@ -15748,19 +18327,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 8 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err161];
+                        vErrors = [err181];
                       } else {
-                        vErrors.push(err161);
+                        vErrors.push(err181);
                       }
                       errors++;
                     }
-                    const len11 = data63.length;
-                    for (let i12 = 0; i12 < len11; i12++) {
-                      const data64 = data63[i12];
-                      if (typeof data64 === 'string') {
-                        if (data64.length > 253) {
-                          const err162 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i12,
+                    const len13 = data72.length;
+                    for (let i14 = 0; i14 < len13; i14++) {
+                      const data73 = data72[i14];
+                      if (typeof data73 === 'string') {
+                        if (data73.length > 253) {
+                          const err182 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i14,
                             schemaPath:
                               '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/maxLength',
                             keyword: 'maxLength',
@@ -15768,15 +18347,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 253 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err162];
+                            vErrors = [err182];
                           } else {
-                            vErrors.push(err162);
+                            vErrors.push(err182);
                           }
                           errors++;
                         }
                       } else {
-                        const err163 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i12,
+                        const err183 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/searchDomains/' + i14,
                           schemaPath:
                             '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/items/type',
                           keyword: 'type',
@@ -15784,373 +18363,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err163];
+                          vErrors = [err183];
                         } else {
-                          vErrors.push(err163);
+                          vErrors.push(err183);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err164 = {
+                    const err184 = {
                       instancePath: instancePath + '/spec/subnet/dhcp/searchDomains',
                       schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/searchDomains/type',
                       keyword: 'type',
                       params: { type: 'array' },
                       message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err164];
-                    } else {
-                      vErrors.push(err164);
-                    }
-                    errors++;
-                  }
-                }
-                if (data58.ntpServers !== undefined) {
-                  const data65 = data58.ntpServers;
-                  if (Array.isArray(data65)) {
-                    if (data65.length > 4) {
-                      const err165 = {
-                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
-                        keyword: 'maxItems',
-                        params: { limit: 4 },
-                        message: 'must NOT have more than 4 items',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err165];
-                      } else {
-                        vErrors.push(err165);
-                      }
-                      errors++;
-                    }
-                    const len12 = data65.length;
-                    for (let i13 = 0; i13 < len12; i13++) {
-                      const data66 = data65[i13];
-                      if (typeof data66 === 'string') {
-                        if (data66.length > 64) {
-                          const err166 = {
-                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i13,
-                            schemaPath:
-                              '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 64 },
-                            message: 'must NOT have more than 64 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err166];
-                          } else {
-                            vErrors.push(err166);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err167 = {
-                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i13,
-                          schemaPath:
-                            '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err167];
-                        } else {
-                          vErrors.push(err167);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err168 = {
-                      instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err168];
-                    } else {
-                      vErrors.push(err168);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err169 = {
-                  instancePath: instancePath + '/spec/subnet/dhcp',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err169];
-                } else {
-                  vErrors.push(err169);
-                }
-                errors++;
-              }
-            }
-            if (data49.retain !== undefined) {
-              const data67 = data49.retain;
-              if (typeof data67 !== 'string') {
-                const err170 = {
-                  instancePath: instancePath + '/spec/subnet/retain',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/type',
-                  keyword: 'type',
-                  params: { type: 'string' },
-                  message: 'must be string',
-                };
-                if (vErrors === null) {
-                  vErrors = [err170];
-                } else {
-                  vErrors.push(err170);
-                }
-                errors++;
-              }
-              if (
-                !(
-                  data67 === 'Never' ||
-                  data67 === 'StatefulSets' ||
-                  data67 === 'VirtualMachines' ||
-                  data67 === 'StatefulSetsAndVirtualMachines'
-                )
-              ) {
-                const err171 = {
-                  instancePath: instancePath + '/spec/subnet/retain',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
-                  keyword: 'enum',
-                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
-                  message: 'must be equal to one of the allowed values',
-                };
-                if (vErrors === null) {
-                  vErrors = [err171];
-                } else {
-                  vErrors.push(err171);
-                }
-                errors++;
-              }
-            }
-            if (data49.mtu !== undefined) {
-              const data68 = data49.mtu;
-              if (!(typeof data68 == 'number' && !(data68 % 1) && !isNaN(data68) && isFinite(data68))) {
-                const err172 = {
-                  instancePath: instancePath + '/spec/subnet/mtu',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
-                  keyword: 'type',
-                  params: { type: 'integer' },
-                  message: 'must be integer',
-                };
-                if (vErrors === null) {
-                  vErrors = [err172];
-                } else {
-                  vErrors.push(err172);
-                }
-                errors++;
-              }
-              if (typeof data68 == 'number' && isFinite(data68)) {
-                if (data68 > 9216 || isNaN(data68)) {
-                  const err173 = {
-                    instancePath: instancePath + '/spec/subnet/mtu',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
-                    keyword: 'maximum',
-                    params: { comparison: '<=', limit: 9216 },
-                    message: 'must be <= 9216',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err173];
-                  } else {
-                    vErrors.push(err173);
-                  }
-                  errors++;
-                }
-                if (data68 < 1280 || isNaN(data68)) {
-                  const err174 = {
-                    instancePath: instancePath + '/spec/subnet/mtu',
-                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
-                    keyword: 'minimum',
-                    params: { comparison: '>=', limit: 1280 },
-                    message: 'must be >= 1280',
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err174];
-                  } else {
-                    vErrors.push(err174);
-                  }
-                  errors++;
-                }
-              }
-            }
-            if (data49.limits !== undefined) {
-              const data69 = data49.limits;
-              if (data69 && typeof data69 == 'object' && !Array.isArray(data69)) {
-                for (const key20 in data69) {
-                  if (!(key20 === 'addressesPerNamespace')) {
-                    const err175 = {
-                      instancePath: instancePath + '/spec/subnet/limits',
-                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key20 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err175];
-                    } else {
-                      vErrors.push(err175);
-                    }
-                    errors++;
-                  }
-                }
-                if (data69.addressesPerNamespace !== undefined) {
-                  const data70 = data69.addressesPerNamespace;
-                  if (!(typeof data70 == 'number' && !(data70 % 1) && !isNaN(data70) && isFinite(data70))) {
-                    const err176 = {
-                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                      schemaPath:
-                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
-                      keyword: 'type',
-                      params: { type: 'integer' },
-                      message: 'must be integer',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err176];
-                    } else {
-                      vErrors.push(err176);
-                    }
-                    errors++;
-                  }
-                  if (typeof data70 == 'number' && isFinite(data70)) {
-                    if (data70 > 1000000 || isNaN(data70)) {
-                      const err177 = {
-                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
-                        keyword: 'maximum',
-                        params: { comparison: '<=', limit: 1000000 },
-                        message: 'must be <= 1000000',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err177];
-                      } else {
-                        vErrors.push(err177);
-                      }
-                      errors++;
-                    }
-                    if (data70 < 1 || isNaN(data70)) {
-                      const err178 = {
-                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
-                        schemaPath:
-                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
-                        keyword: 'minimum',
-                        params: { comparison: '>=', limit: 1 },
-                        message: 'must be >= 1',
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err178];
-                      } else {
-                        vErrors.push(err178);
-                      }
-                      errors++;
-                    }
-                  }
-                }
-              } else {
-                const err179 = {
-                  instancePath: instancePath + '/spec/subnet/limits',
-                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err179];
-                } else {
-                  vErrors.push(err179);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err180 = {
-              instancePath: instancePath + '/spec/subnet',
-              schemaPath: '#/properties/spec/properties/subnet/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err180];
-            } else {
-              vErrors.push(err180);
-            }
-            errors++;
-          }
-        }
-        if (data3.gateway !== undefined) {
-          const data71 = data3.gateway;
-          if (data71 && typeof data71 == 'object' && !Array.isArray(data71)) {
-            if (data71.external === undefined) {
-              const err181 = {
-                instancePath: instancePath + '/spec/gateway',
-                schemaPath: '#/properties/spec/properties/gateway/required',
-                keyword: 'required',
-                params: { missingProperty: 'external' },
-                message: "must have required property '" + 'external' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err181];
-              } else {
-                vErrors.push(err181);
-              }
-              errors++;
-            }
-            if (data71.placement === undefined) {
-              const err182 = {
-                instancePath: instancePath + '/spec/gateway',
-                schemaPath: '#/properties/spec/properties/gateway/required',
-                keyword: 'required',
-                params: { missingProperty: 'placement' },
-                message: "must have required property '" + 'placement' + "'",
-              };
-              if (vErrors === null) {
-                vErrors = [err182];
-              } else {
-                vErrors.push(err182);
-              }
-              errors++;
-            }
-            for (const key21 in data71) {
-              if (!(key21 === 'external' || key21 === 'placement' || key21 === 'qos')) {
-                const err183 = {
-                  instancePath: instancePath + '/spec/gateway',
-                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key21 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err183];
-                } else {
-                  vErrors.push(err183);
-                }
-                errors++;
-              }
-            }
-            if (data71.external !== undefined) {
-              const data72 = data71.external;
-              if (data72 && typeof data72 == 'object' && !Array.isArray(data72)) {
-                for (const key22 in data72) {
-                  if (!(key22 === 'subnet' || key22 === 'nodeAddress')) {
-                    const err184 = {
-                      instancePath: instancePath + '/spec/gateway/external',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key22 },
-                      message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
                       vErrors = [err184];
@@ -16160,17 +18386,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data72.subnet !== undefined) {
-                  const data73 = data72.subnet;
-                  if (typeof data73 === 'string') {
-                    if (data73.length > 63) {
+                if (data67.ntpServers !== undefined) {
+                  const data74 = data67.ntpServers;
+                  if (Array.isArray(data74)) {
+                    if (data74.length > 4) {
                       const err185 = {
-                        instancePath: instancePath + '/spec/gateway/external/subnet',
+                        instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
                         schemaPath:
-                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
+                          '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 4 },
+                        message: 'must NOT have more than 4 items',
                       };
                       if (vErrors === null) {
                         vErrors = [err185];
@@ -16179,8 +18405,361 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
+                    const len14 = data74.length;
+                    for (let i15 = 0; i15 < len14; i15++) {
+                      const data75 = data74[i15];
+                      if (typeof data75 === 'string') {
+                        if (data75.length > 64) {
+                          const err186 = {
+                            instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i15,
+                            schemaPath:
+                              '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 64 },
+                            message: 'must NOT have more than 64 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err186];
+                          } else {
+                            vErrors.push(err186);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err187 = {
+                          instancePath: instancePath + '/spec/subnet/dhcp/ntpServers/' + i15,
+                          schemaPath:
+                            '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/items/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err187];
+                        } else {
+                          vErrors.push(err187);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err186 = {
+                    const err188 = {
+                      instancePath: instancePath + '/spec/subnet/dhcp/ntpServers',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/properties/ntpServers/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err188];
+                    } else {
+                      vErrors.push(err188);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err189 = {
+                  instancePath: instancePath + '/spec/subnet/dhcp',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/dhcp/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err189];
+                } else {
+                  vErrors.push(err189);
+                }
+                errors++;
+              }
+            }
+            if (data58.retain !== undefined) {
+              const data76 = data58.retain;
+              if (typeof data76 !== 'string') {
+                const err190 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/type',
+                  keyword: 'type',
+                  params: { type: 'string' },
+                  message: 'must be string',
+                };
+                if (vErrors === null) {
+                  vErrors = [err190];
+                } else {
+                  vErrors.push(err190);
+                }
+                errors++;
+              }
+              if (
+                !(
+                  data76 === 'Never' ||
+                  data76 === 'StatefulSets' ||
+                  data76 === 'VirtualMachines' ||
+                  data76 === 'StatefulSetsAndVirtualMachines'
+                )
+              ) {
+                const err191 = {
+                  instancePath: instancePath + '/spec/subnet/retain',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/retain/enum',
+                  keyword: 'enum',
+                  params: { allowedValues: schema15.properties.spec.properties.subnet.properties.retain.enum },
+                  message: 'must be equal to one of the allowed values',
+                };
+                if (vErrors === null) {
+                  vErrors = [err191];
+                } else {
+                  vErrors.push(err191);
+                }
+                errors++;
+              }
+            }
+            if (data58.mtu !== undefined) {
+              const data77 = data58.mtu;
+              if (!(typeof data77 == 'number' && !(data77 % 1) && !isNaN(data77) && isFinite(data77))) {
+                const err192 = {
+                  instancePath: instancePath + '/spec/subnet/mtu',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/mtu/type',
+                  keyword: 'type',
+                  params: { type: 'integer' },
+                  message: 'must be integer',
+                };
+                if (vErrors === null) {
+                  vErrors = [err192];
+                } else {
+                  vErrors.push(err192);
+                }
+                errors++;
+              }
+              if (typeof data77 == 'number' && isFinite(data77)) {
+                if (data77 > 9216 || isNaN(data77)) {
+                  const err193 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/maximum',
+                    keyword: 'maximum',
+                    params: { comparison: '<=', limit: 9216 },
+                    message: 'must be <= 9216',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err193];
+                  } else {
+                    vErrors.push(err193);
+                  }
+                  errors++;
+                }
+                if (data77 < 1280 || isNaN(data77)) {
+                  const err194 = {
+                    instancePath: instancePath + '/spec/subnet/mtu',
+                    schemaPath: '#/properties/spec/properties/subnet/properties/mtu/minimum',
+                    keyword: 'minimum',
+                    params: { comparison: '>=', limit: 1280 },
+                    message: 'must be >= 1280',
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err194];
+                  } else {
+                    vErrors.push(err194);
+                  }
+                  errors++;
+                }
+              }
+            }
+            if (data58.limits !== undefined) {
+              const data78 = data58.limits;
+              if (data78 && typeof data78 == 'object' && !Array.isArray(data78)) {
+                for (const key23 in data78) {
+                  if (!(key23 === 'addressesPerNamespace')) {
+                    const err195 = {
+                      instancePath: instancePath + '/spec/subnet/limits',
+                      schemaPath: '#/properties/spec/properties/subnet/properties/limits/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key23 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err195];
+                    } else {
+                      vErrors.push(err195);
+                    }
+                    errors++;
+                  }
+                }
+                if (data78.addressesPerNamespace !== undefined) {
+                  const data79 = data78.addressesPerNamespace;
+                  if (!(typeof data79 == 'number' && !(data79 % 1) && !isNaN(data79) && isFinite(data79))) {
+                    const err196 = {
+                      instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                      schemaPath:
+                        '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/type',
+                      keyword: 'type',
+                      params: { type: 'integer' },
+                      message: 'must be integer',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err196];
+                    } else {
+                      vErrors.push(err196);
+                    }
+                    errors++;
+                  }
+                  if (typeof data79 == 'number' && isFinite(data79)) {
+                    if (data79 > 1000000 || isNaN(data79)) {
+                      const err197 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/maximum',
+                        keyword: 'maximum',
+                        params: { comparison: '<=', limit: 1000000 },
+                        message: 'must be <= 1000000',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err197];
+                      } else {
+                        vErrors.push(err197);
+                      }
+                      errors++;
+                    }
+                    if (data79 < 1 || isNaN(data79)) {
+                      const err198 = {
+                        instancePath: instancePath + '/spec/subnet/limits/addressesPerNamespace',
+                        schemaPath:
+                          '#/properties/spec/properties/subnet/properties/limits/properties/addressesPerNamespace/minimum',
+                        keyword: 'minimum',
+                        params: { comparison: '>=', limit: 1 },
+                        message: 'must be >= 1',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err198];
+                      } else {
+                        vErrors.push(err198);
+                      }
+                      errors++;
+                    }
+                  }
+                }
+              } else {
+                const err199 = {
+                  instancePath: instancePath + '/spec/subnet/limits',
+                  schemaPath: '#/properties/spec/properties/subnet/properties/limits/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err199];
+                } else {
+                  vErrors.push(err199);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err200 = {
+              instancePath: instancePath + '/spec/subnet',
+              schemaPath: '#/properties/spec/properties/subnet/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err200];
+            } else {
+              vErrors.push(err200);
+            }
+            errors++;
+          }
+        }
+        if (data3.gateway !== undefined) {
+          const data80 = data3.gateway;
+          if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
+            if (data80.external === undefined) {
+              const err201 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'external' },
+                message: "must have required property '" + 'external' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err201];
+              } else {
+                vErrors.push(err201);
+              }
+              errors++;
+            }
+            if (data80.placement === undefined) {
+              const err202 = {
+                instancePath: instancePath + '/spec/gateway',
+                schemaPath: '#/properties/spec/properties/gateway/required',
+                keyword: 'required',
+                params: { missingProperty: 'placement' },
+                message: "must have required property '" + 'placement' + "'",
+              };
+              if (vErrors === null) {
+                vErrors = [err202];
+              } else {
+                vErrors.push(err202);
+              }
+              errors++;
+            }
+            for (const key24 in data80) {
+              if (!(key24 === 'external' || key24 === 'placement' || key24 === 'qos')) {
+                const err203 = {
+                  instancePath: instancePath + '/spec/gateway',
+                  schemaPath: '#/properties/spec/properties/gateway/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key24 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err203];
+                } else {
+                  vErrors.push(err203);
+                }
+                errors++;
+              }
+            }
+            if (data80.external !== undefined) {
+              const data81 = data80.external;
+              if (data81 && typeof data81 == 'object' && !Array.isArray(data81)) {
+                for (const key25 in data81) {
+                  if (!(key25 === 'subnet' || key25 === 'nodeAddress')) {
+                    const err204 = {
+                      instancePath: instancePath + '/spec/gateway/external',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/external/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key25 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err204];
+                    } else {
+                      vErrors.push(err204);
+                    }
+                    errors++;
+                  }
+                }
+                if (data81.subnet !== undefined) {
+                  const data82 = data81.subnet;
+                  if (typeof data82 === 'string') {
+                    if (data82.length > 63) {
+                      const err205 = {
+                        instancePath: instancePath + '/spec/gateway/external/subnet',
+                        schemaPath:
+                          '#/properties/spec/properties/gateway/properties/external/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err205];
+                      } else {
+                        vErrors.push(err205);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err206 = {
                       instancePath: instancePath + '/spec/gateway/external/subnet',
                       schemaPath: '#/properties/spec/properties/gateway/properties/external/properties/subnet/type',
                       keyword: 'type',
@@ -16188,16 +18767,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err186];
+                      vErrors = [err206];
                     } else {
-                      vErrors.push(err186);
+                      vErrors.push(err206);
                     }
                     errors++;
                   }
                 }
-                if (data72.nodeAddress !== undefined) {
-                  if (typeof data72.nodeAddress !== 'boolean') {
-                    const err187 = {
+                if (data81.nodeAddress !== undefined) {
+                  if (typeof data81.nodeAddress !== 'boolean') {
+                    const err207 = {
                       instancePath: instancePath + '/spec/gateway/external/nodeAddress',
                       schemaPath:
                         '#/properties/spec/properties/gateway/properties/external/properties/nodeAddress/type',
@@ -16206,15 +18785,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be boolean',
                     };
                     if (vErrors === null) {
-                      vErrors = [err187];
+                      vErrors = [err207];
                     } else {
-                      vErrors.push(err187);
+                      vErrors.push(err207);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err188 = {
+                const err208 = {
                   instancePath: instancePath + '/spec/gateway/external',
                   schemaPath: '#/properties/spec/properties/gateway/properties/external/type',
                   keyword: 'type',
@@ -16222,18 +18801,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err188];
+                  vErrors = [err208];
                 } else {
-                  vErrors.push(err188);
+                  vErrors.push(err208);
                 }
                 errors++;
               }
             }
-            if (data71.placement !== undefined) {
-              const data75 = data71.placement;
-              if (data75 && typeof data75 == 'object' && !Array.isArray(data75)) {
-                if (data75.replicas === undefined) {
-                  const err189 = {
+            if (data80.placement !== undefined) {
+              const data84 = data80.placement;
+              if (data84 && typeof data84 == 'object' && !Array.isArray(data84)) {
+                if (data84.replicas === undefined) {
+                  const err209 = {
                     instancePath: instancePath + '/spec/gateway/placement',
                     schemaPath: '#/properties/spec/properties/gateway/properties/placement/required',
                     keyword: 'required',
@@ -16241,62 +18820,62 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     message: "must have required property '" + 'replicas' + "'",
                   };
                   if (vErrors === null) {
-                    vErrors = [err189];
+                    vErrors = [err209];
                   } else {
-                    vErrors.push(err189);
+                    vErrors.push(err209);
                   }
                   errors++;
                 }
-                for (const key23 in data75) {
+                for (const key26 in data84) {
                   if (
                     !(
-                      key23 === 'nodeSelector' ||
-                      key23 === 'replicas' ||
-                      key23 === 'preferredNodes' ||
-                      key23 === 'failback'
+                      key26 === 'nodeSelector' ||
+                      key26 === 'replicas' ||
+                      key26 === 'preferredNodes' ||
+                      key26 === 'failback'
                     )
                   ) {
-                    const err190 = {
+                    const err210 = {
                       instancePath: instancePath + '/spec/gateway/placement',
                       schemaPath: '#/properties/spec/properties/gateway/properties/placement/additionalProperties',
                       keyword: 'additionalProperties',
-                      params: { additionalProperty: key23 },
+                      params: { additionalProperty: key26 },
                       message: 'must NOT have additional properties',
                     };
                     if (vErrors === null) {
-                      vErrors = [err190];
+                      vErrors = [err210];
                     } else {
-                      vErrors.push(err190);
+                      vErrors.push(err210);
                     }
                     errors++;
                   }
                 }
-                if (data75.nodeSelector !== undefined) {
-                  const data76 = data75.nodeSelector;
-                  if (data76 && typeof data76 == 'object' && !Array.isArray(data76)) {
-                    for (const key24 in data76) {
-                      if (!(key24 === 'matchLabels' || key24 === 'matchExpressions')) {
-                        const err191 = {
+                if (data84.nodeSelector !== undefined) {
+                  const data85 = data84.nodeSelector;
+                  if (data85 && typeof data85 == 'object' && !Array.isArray(data85)) {
+                    for (const key27 in data85) {
+                      if (!(key27 === 'matchLabels' || key27 === 'matchExpressions')) {
+                        const err211 = {
                           instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/additionalProperties',
                           keyword: 'additionalProperties',
-                          params: { additionalProperty: key24 },
+                          params: { additionalProperty: key27 },
                           message: 'must NOT have additional properties',
                         };
                         if (vErrors === null) {
-                          vErrors = [err191];
+                          vErrors = [err211];
                         } else {
-                          vErrors.push(err191);
+                          vErrors.push(err211);
                         }
                         errors++;
                       }
                     }
-                    if (data76.matchLabels !== undefined) {
-                      const data77 = data76.matchLabels;
-                      if (data77 && typeof data77 == 'object' && !Array.isArray(data77)) {
-                        if (Object.keys(data77).length > 32) {
-                          const err192 = {
+                    if (data85.matchLabels !== undefined) {
+                      const data86 = data85.matchLabels;
+                      if (data86 && typeof data86 == 'object' && !Array.isArray(data86)) {
+                        if (Object.keys(data86).length > 32) {
+                          const err212 = {
                             instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
                             schemaPath:
                               '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/maxProperties',
@@ -16305,21 +18884,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 32 properties',
                           };
                           if (vErrors === null) {
-                            vErrors = [err192];
+                            vErrors = [err212];
                           } else {
-                            vErrors.push(err192);
+                            vErrors.push(err212);
                           }
                           errors++;
                         }
-                        for (const key25 in data77) {
-                          const data78 = data77[key25];
-                          if (typeof data78 === 'string') {
-                            if (data78.length > 63) {
-                              const err193 = {
+                        for (const key28 in data86) {
+                          const data87 = data86[key28];
+                          if (typeof data87 === 'string') {
+                            if (data87.length > 63) {
+                              const err213 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/gateway/placement/nodeSelector/matchLabels/' +
-                                  key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                  key28.replace(/~/g, '~0').replace(/\//g, '~1'),
                                 schemaPath:
                                   '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/maxLength',
                                 keyword: 'maxLength',
@@ -16327,18 +18906,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: 'must NOT have more than 63 characters',
                               };
                               if (vErrors === null) {
-                                vErrors = [err193];
+                                vErrors = [err213];
                               } else {
-                                vErrors.push(err193);
+                                vErrors.push(err213);
                               }
                               errors++;
                             }
                           } else {
-                            const err194 = {
+                            const err214 = {
                               instancePath:
                                 instancePath +
                                 '/spec/gateway/placement/nodeSelector/matchLabels/' +
-                                key25.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                key28.replace(/~/g, '~0').replace(/\//g, '~1'),
                               schemaPath:
                                 '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/additionalProperties/type',
                               keyword: 'type',
@@ -16346,15 +18925,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err194];
+                              vErrors = [err214];
                             } else {
-                              vErrors.push(err194);
+                              vErrors.push(err214);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err195 = {
+                        const err215 = {
                           instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchLabels/type',
@@ -16363,18 +18942,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err195];
+                          vErrors = [err215];
                         } else {
-                          vErrors.push(err195);
+                          vErrors.push(err215);
                         }
                         errors++;
                       }
                     }
-                    if (data76.matchExpressions !== undefined) {
-                      const data79 = data76.matchExpressions;
-                      if (Array.isArray(data79)) {
-                        if (data79.length > 16) {
-                          const err196 = {
+                    if (data85.matchExpressions !== undefined) {
+                      const data88 = data85.matchExpressions;
+                      if (Array.isArray(data88)) {
+                        if (data88.length > 16) {
+                          const err216 = {
                             instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
                             schemaPath:
                               '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/maxItems',
@@ -16383,20 +18962,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err196];
+                            vErrors = [err216];
                           } else {
-                            vErrors.push(err196);
+                            vErrors.push(err216);
                           }
                           errors++;
                         }
-                        const len13 = data79.length;
-                        for (let i14 = 0; i14 < len13; i14++) {
-                          const data80 = data79[i14];
-                          if (data80 && typeof data80 == 'object' && !Array.isArray(data80)) {
-                            if (data80.key === undefined) {
-                              const err197 = {
+                        const len15 = data88.length;
+                        for (let i16 = 0; i16 < len15; i16++) {
+                          const data89 = data88[i16];
+                          if (data89 && typeof data89 == 'object' && !Array.isArray(data89)) {
+                            if (data89.key === undefined) {
+                              const err217 = {
                                 instancePath:
-                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i16,
                                 schemaPath:
                                   '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -16404,16 +18983,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err197];
+                                vErrors = [err217];
                               } else {
-                                vErrors.push(err197);
+                                vErrors.push(err217);
                               }
                               errors++;
                             }
-                            if (data80.operator === undefined) {
-                              const err198 = {
+                            if (data89.operator === undefined) {
+                              const err218 = {
                                 instancePath:
-                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                  instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i16,
                                 schemaPath:
                                   '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -16421,40 +19000,40 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err198];
+                                vErrors = [err218];
                               } else {
-                                vErrors.push(err198);
+                                vErrors.push(err218);
                               }
                               errors++;
                             }
-                            for (const key26 in data80) {
-                              if (!(key26 === 'key' || key26 === 'operator' || key26 === 'values')) {
-                                const err199 = {
+                            for (const key29 in data89) {
+                              if (!(key29 === 'key' || key29 === 'operator' || key29 === 'values')) {
+                                const err219 = {
                                   instancePath:
-                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                    instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i16,
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
-                                  params: { additionalProperty: key26 },
+                                  params: { additionalProperty: key29 },
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err199];
+                                  vErrors = [err219];
                                 } else {
-                                  vErrors.push(err199);
+                                  vErrors.push(err219);
                                 }
                                 errors++;
                               }
                             }
-                            if (data80.key !== undefined) {
-                              const data81 = data80.key;
-                              if (typeof data81 === 'string') {
-                                if (data81.length > 317) {
-                                  const err200 = {
+                            if (data89.key !== undefined) {
+                              const data90 = data89.key;
+                              if (typeof data90 === 'string') {
+                                if (data90.length > 317) {
+                                  const err220 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                      i14 +
+                                      i16 +
                                       '/key',
                                     schemaPath:
                                       '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -16463,18 +19042,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err200];
+                                    vErrors = [err220];
                                   } else {
-                                    vErrors.push(err200);
+                                    vErrors.push(err220);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err201 = {
+                                const err221 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i14 +
+                                    i16 +
                                     '/key',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/key/type',
@@ -16483,21 +19062,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err201];
+                                  vErrors = [err221];
                                 } else {
-                                  vErrors.push(err201);
+                                  vErrors.push(err221);
                                 }
                                 errors++;
                               }
                             }
-                            if (data80.operator !== undefined) {
-                              const data82 = data80.operator;
-                              if (typeof data82 !== 'string') {
-                                const err202 = {
+                            if (data89.operator !== undefined) {
+                              const data91 = data89.operator;
+                              if (typeof data91 !== 'string') {
+                                const err222 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i14 +
+                                    i16 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/type',
@@ -16506,25 +19085,25 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err202];
+                                  vErrors = [err222];
                                 } else {
-                                  vErrors.push(err202);
+                                  vErrors.push(err222);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data82 === 'In' ||
-                                  data82 === 'NotIn' ||
-                                  data82 === 'Exists' ||
-                                  data82 === 'DoesNotExist'
+                                  data91 === 'In' ||
+                                  data91 === 'NotIn' ||
+                                  data91 === 'Exists' ||
+                                  data91 === 'DoesNotExist'
                                 )
                               ) {
-                                const err203 = {
+                                const err223 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i14 +
+                                    i16 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -16537,22 +19116,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err203];
+                                  vErrors = [err223];
                                 } else {
-                                  vErrors.push(err203);
+                                  vErrors.push(err223);
                                 }
                                 errors++;
                               }
                             }
-                            if (data80.values !== undefined) {
-                              const data83 = data80.values;
-                              if (Array.isArray(data83)) {
-                                if (data83.length > 32) {
-                                  const err204 = {
+                            if (data89.values !== undefined) {
+                              const data92 = data89.values;
+                              if (Array.isArray(data92)) {
+                                if (data92.length > 32) {
+                                  const err224 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                      i14 +
+                                      i16 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -16561,24 +19140,24 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err204];
+                                    vErrors = [err224];
                                   } else {
-                                    vErrors.push(err204);
+                                    vErrors.push(err224);
                                   }
                                   errors++;
                                 }
-                                const len14 = data83.length;
-                                for (let i15 = 0; i15 < len14; i15++) {
-                                  const data84 = data83[i15];
-                                  if (typeof data84 === 'string') {
-                                    if (data84.length > 63) {
-                                      const err205 = {
+                                const len16 = data92.length;
+                                for (let i17 = 0; i17 < len16; i17++) {
+                                  const data93 = data92[i17];
+                                  if (typeof data93 === 'string') {
+                                    if (data93.length > 63) {
+                                      const err225 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                          i14 +
+                                          i16 +
                                           '/values/' +
-                                          i15,
+                                          i17,
                                         schemaPath:
                                           '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -16586,20 +19165,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err205];
+                                        vErrors = [err225];
                                       } else {
-                                        vErrors.push(err205);
+                                        vErrors.push(err225);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err206 = {
+                                    const err226 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                        i14 +
+                                        i16 +
                                         '/values/' +
-                                        i15,
+                                        i17,
                                       schemaPath:
                                         '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -16607,19 +19186,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err206];
+                                      vErrors = [err226];
                                     } else {
-                                      vErrors.push(err206);
+                                      vErrors.push(err226);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err207 = {
+                                const err227 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/gateway/placement/nodeSelector/matchExpressions/' +
-                                    i14 +
+                                    i16 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/properties/values/type',
@@ -16628,17 +19207,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err207];
+                                  vErrors = [err227];
                                 } else {
-                                  vErrors.push(err207);
+                                  vErrors.push(err227);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err208 = {
+                            const err228 = {
                               instancePath:
-                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i14,
+                                instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions/' + i16,
                               schemaPath:
                                 '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -16646,15 +19225,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err208];
+                              vErrors = [err228];
                             } else {
-                              vErrors.push(err208);
+                              vErrors.push(err228);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err209 = {
+                        const err229 = {
                           instancePath: instancePath + '/spec/gateway/placement/nodeSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/properties/matchExpressions/type',
@@ -16663,15 +19242,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err209];
+                          vErrors = [err229];
                         } else {
-                          vErrors.push(err209);
+                          vErrors.push(err229);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err210 = {
+                    const err230 = {
                       instancePath: instancePath + '/spec/gateway/placement/nodeSelector',
                       schemaPath:
                         '#/properties/spec/properties/gateway/properties/placement/properties/nodeSelector/type',
@@ -16680,17 +19259,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err210];
+                      vErrors = [err230];
                     } else {
-                      vErrors.push(err210);
+                      vErrors.push(err230);
                     }
                     errors++;
                   }
                 }
-                if (data75.replicas !== undefined) {
-                  const data85 = data75.replicas;
-                  if (!(typeof data85 == 'number' && !(data85 % 1) && !isNaN(data85) && isFinite(data85))) {
-                    const err211 = {
+                if (data84.replicas !== undefined) {
+                  const data94 = data84.replicas;
+                  if (!(typeof data94 == 'number' && !(data94 % 1) && !isNaN(data94) && isFinite(data94))) {
+                    const err231 = {
                       instancePath: instancePath + '/spec/gateway/placement/replicas',
                       schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/replicas/type',
                       keyword: 'type',
@@ -16698,15 +19277,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be integer',
                     };
                     if (vErrors === null) {
-                      vErrors = [err211];
+                      vErrors = [err231];
                     } else {
-                      vErrors.push(err211);
+                      vErrors.push(err231);
                     }
                     errors++;
                   }
-                  if (typeof data85 == 'number' && isFinite(data85)) {
-                    if (data85 > 5 || isNaN(data85)) {
-                      const err212 = {
+                  if (typeof data94 == 'number' && isFinite(data94)) {
+                    if (data94 > 5 || isNaN(data94)) {
+                      const err232 = {
                         instancePath: instancePath + '/spec/gateway/placement/replicas',
                         schemaPath:
                           '#/properties/spec/properties/gateway/properties/placement/properties/replicas/maximum',
@@ -16715,14 +19294,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must be <= 5',
                       };
                       if (vErrors === null) {
-                        vErrors = [err212];
+                        vErrors = [err232];
                       } else {
-                        vErrors.push(err212);
+                        vErrors.push(err232);
                       }
                       errors++;
                     }
-                    if (data85 < 1 || isNaN(data85)) {
-                      const err213 = {
+                    if (data94 < 1 || isNaN(data94)) {
+                      const err233 = {
                         instancePath: instancePath + '/spec/gateway/placement/replicas',
                         schemaPath:
                           '#/properties/spec/properties/gateway/properties/placement/properties/replicas/minimum',
@@ -16731,19 +19310,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must be >= 1',
                       };
                       if (vErrors === null) {
-                        vErrors = [err213];
+                        vErrors = [err233];
                       } else {
-                        vErrors.push(err213);
+                        vErrors.push(err233);
                       }
                       errors++;
                     }
                   }
                 }
-                if (data75.preferredNodes !== undefined) {
-                  const data86 = data75.preferredNodes;
-                  if (Array.isArray(data86)) {
-                    if (data86.length > 5) {
-                      const err214 = {
+                if (data84.preferredNodes !== undefined) {
+                  const data95 = data84.preferredNodes;
+                  if (Array.isArray(data95)) {
+                    if (data95.length > 5) {
+                      const err234 = {
                         instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
                         schemaPath:
                           '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/maxItems',
@@ -16752,19 +19331,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                         message: 'must NOT have more than 5 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err214];
+                        vErrors = [err234];
                       } else {
-                        vErrors.push(err214);
+                        vErrors.push(err234);
                       }
                       errors++;
                     }
-                    const len15 = data86.length;
-                    for (let i16 = 0; i16 < len15; i16++) {
-                      const data87 = data86[i16];
-                      if (typeof data87 === 'string') {
-                        if (data87.length > 253) {
-                          const err215 = {
-                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i16,
+                    const len17 = data95.length;
+                    for (let i18 = 0; i18 < len17; i18++) {
+                      const data96 = data95[i18];
+                      if (typeof data96 === 'string') {
+                        if (data96.length > 253) {
+                          const err235 = {
+                            instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i18,
                             schemaPath:
                               '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/maxLength',
                             keyword: 'maxLength',
@@ -16772,15 +19351,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 253 characters',
                           };
                           if (vErrors === null) {
-                            vErrors = [err215];
+                            vErrors = [err235];
                           } else {
-                            vErrors.push(err215);
+                            vErrors.push(err235);
                           }
                           errors++;
                         }
                       } else {
-                        const err216 = {
-                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i16,
+                        const err236 = {
+                          instancePath: instancePath + '/spec/gateway/placement/preferredNodes/' + i18,
                           schemaPath:
                             '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/items/type',
                           keyword: 'type',
@@ -16788,15 +19367,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be string',
                         };
                         if (vErrors === null) {
-                          vErrors = [err216];
+                          vErrors = [err236];
                         } else {
-                          vErrors.push(err216);
+                          vErrors.push(err236);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err217 = {
+                    const err237 = {
                       instancePath: instancePath + '/spec/gateway/placement/preferredNodes',
                       schemaPath:
                         '#/properties/spec/properties/gateway/properties/placement/properties/preferredNodes/type',
@@ -16805,17 +19384,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be array',
                     };
                     if (vErrors === null) {
-                      vErrors = [err217];
+                      vErrors = [err237];
                     } else {
-                      vErrors.push(err217);
+                      vErrors.push(err237);
                     }
                     errors++;
                   }
                 }
-                if (data75.failback !== undefined) {
-                  const data88 = data75.failback;
-                  if (typeof data88 !== 'string') {
-                    const err218 = {
+                if (data84.failback !== undefined) {
+                  const data97 = data84.failback;
+                  if (typeof data97 !== 'string') {
+                    const err238 = {
                       instancePath: instancePath + '/spec/gateway/placement/failback',
                       schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/type',
                       keyword: 'type',
@@ -16823,14 +19402,14 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err218];
+                      vErrors = [err238];
                     } else {
-                      vErrors.push(err218);
+                      vErrors.push(err238);
                     }
                     errors++;
                   }
-                  if (!(data88 === 'Always' || data88 === 'Never')) {
-                    const err219 = {
+                  if (!(data97 === 'Always' || data97 === 'Never')) {
+                    const err239 = {
                       instancePath: instancePath + '/spec/gateway/placement/failback',
                       schemaPath: '#/properties/spec/properties/gateway/properties/placement/properties/failback/enum',
                       keyword: 'enum',
@@ -16841,15 +19420,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be equal to one of the allowed values',
                     };
                     if (vErrors === null) {
-                      vErrors = [err219];
+                      vErrors = [err239];
                     } else {
-                      vErrors.push(err219);
+                      vErrors.push(err239);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err220 = {
+                const err240 = {
                   instancePath: instancePath + '/spec/gateway/placement',
                   schemaPath: '#/properties/spec/properties/gateway/properties/placement/type',
                   keyword: 'type',
@@ -16857,374 +19436,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err220];
+                  vErrors = [err240];
                 } else {
-                  vErrors.push(err220);
+                  vErrors.push(err240);
                 }
                 errors++;
               }
             }
-            if (data71.qos !== undefined) {
-              const data89 = data71.qos;
-              if (data89 && typeof data89 == 'object' && !Array.isArray(data89)) {
-                for (const key27 in data89) {
-                  if (!(key27 === 'ingress' || key27 === 'egress')) {
-                    const err221 = {
-                      instancePath: instancePath + '/spec/gateway/qos',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key27 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err221];
-                    } else {
-                      vErrors.push(err221);
-                    }
-                    errors++;
-                  }
-                }
-                if (data89.ingress !== undefined) {
-                  const data90 = data89.ingress;
-                  if (data90 && typeof data90 == 'object' && !Array.isArray(data90)) {
-                    if (data90.rate === undefined) {
-                      const err222 = {
-                        instancePath: instancePath + '/spec/gateway/qos/ingress',
-                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err222];
-                      } else {
-                        vErrors.push(err222);
-                      }
-                      errors++;
-                    }
-                    for (const key28 in data90) {
-                      if (!(key28 === 'rate' || key28 === 'burst')) {
-                        const err223 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key28 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err223];
-                        } else {
-                          vErrors.push(err223);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data90.rate !== undefined) {
-                      const data91 = data90.rate;
-                      if (typeof data91 === 'string') {
-                        if (data91.length > 32) {
-                          const err224 = {
-                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err224];
-                          } else {
-                            vErrors.push(err224);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err225 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err225];
-                        } else {
-                          vErrors.push(err225);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data90.burst !== undefined) {
-                      const data92 = data90.burst;
-                      if (typeof data92 === 'string') {
-                        if (data92.length > 32) {
-                          const err226 = {
-                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err226];
-                          } else {
-                            vErrors.push(err226);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err227 = {
-                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err227];
-                        } else {
-                          vErrors.push(err227);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err228 = {
-                      instancePath: instancePath + '/spec/gateway/qos/ingress',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err228];
-                    } else {
-                      vErrors.push(err228);
-                    }
-                    errors++;
-                  }
-                }
-                if (data89.egress !== undefined) {
-                  const data93 = data89.egress;
-                  if (data93 && typeof data93 == 'object' && !Array.isArray(data93)) {
-                    if (data93.rate === undefined) {
-                      const err229 = {
-                        instancePath: instancePath + '/spec/gateway/qos/egress',
-                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
-                        keyword: 'required',
-                        params: { missingProperty: 'rate' },
-                        message: "must have required property '" + 'rate' + "'",
-                      };
-                      if (vErrors === null) {
-                        vErrors = [err229];
-                      } else {
-                        vErrors.push(err229);
-                      }
-                      errors++;
-                    }
-                    for (const key29 in data93) {
-                      if (!(key29 === 'rate' || key29 === 'burst')) {
-                        const err230 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key29 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err230];
-                        } else {
-                          vErrors.push(err230);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data93.rate !== undefined) {
-                      const data94 = data93.rate;
-                      if (typeof data94 === 'string') {
-                        if (data94.length > 32) {
-                          const err231 = {
-                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err231];
-                          } else {
-                            vErrors.push(err231);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err232 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err232];
-                        } else {
-                          vErrors.push(err232);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data93.burst !== undefined) {
-                      const data95 = data93.burst;
-                      if (typeof data95 === 'string') {
-                        if (data95.length > 32) {
-                          const err233 = {
-                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
-                            schemaPath:
-                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
-                            keyword: 'maxLength',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 characters',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err233];
-                          } else {
-                            vErrors.push(err233);
-                          }
-                          errors++;
-                        }
-                      } else {
-                        const err234 = {
-                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
-                          schemaPath:
-                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
-                          keyword: 'type',
-                          params: { type: 'string' },
-                          message: 'must be string',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err234];
-                        } else {
-                          vErrors.push(err234);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err235 = {
-                      instancePath: instancePath + '/spec/gateway/qos/egress',
-                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/type',
-                      keyword: 'type',
-                      params: { type: 'object' },
-                      message: 'must be object',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err235];
-                    } else {
-                      vErrors.push(err235);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err236 = {
-                  instancePath: instancePath + '/spec/gateway/qos',
-                  schemaPath: '#/properties/spec/properties/gateway/properties/qos/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err236];
-                } else {
-                  vErrors.push(err236);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err237 = {
-              instancePath: instancePath + '/spec/gateway',
-              schemaPath: '#/properties/spec/properties/gateway/type',
-              keyword: 'type',
-              params: { type: 'object' },
-              message: 'must be object',
-            };
-            if (vErrors === null) {
-              vErrors = [err237];
-            } else {
-              vErrors.push(err237);
-            }
-            errors++;
-          }
-        }
-        if (data3.sharedVpc !== undefined) {
-          const data96 = data3.sharedVpc;
-          if (typeof data96 === 'string') {
-            if (data96.length > 63) {
-              const err238 = {
-                instancePath: instancePath + '/spec/sharedVpc',
-                schemaPath: '#/properties/spec/properties/sharedVpc/maxLength',
-                keyword: 'maxLength',
-                params: { limit: 63 },
-                message: 'must NOT have more than 63 characters',
-              };
-              if (vErrors === null) {
-                vErrors = [err238];
-              } else {
-                vErrors.push(err238);
-              }
-              errors++;
-            }
-          } else {
-            const err239 = {
-              instancePath: instancePath + '/spec/sharedVpc',
-              schemaPath: '#/properties/spec/properties/sharedVpc/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err239];
-            } else {
-              vErrors.push(err239);
-            }
-            errors++;
-          }
-        }
-        if (data3.allowFrom !== undefined) {
-          const data97 = data3.allowFrom;
-          if (Array.isArray(data97)) {
-            if (data97.length > 16) {
-              const err240 = {
-                instancePath: instancePath + '/spec/allowFrom',
-                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
-                keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
-              };
-              if (vErrors === null) {
-                vErrors = [err240];
-              } else {
-                vErrors.push(err240);
-              }
-              errors++;
-            }
-            const len16 = data97.length;
-            for (let i17 = 0; i17 < len16; i17++) {
-              const data98 = data97[i17];
+            if (data80.qos !== undefined) {
+              const data98 = data80.qos;
               if (data98 && typeof data98 == 'object' && !Array.isArray(data98)) {
                 for (const key30 in data98) {
-                  if (!(key30 === 'subnet' || key30 === 'cidr' || key30 === 'ports')) {
+                  if (!(key30 === 'ingress' || key30 === 'egress')) {
                     const err241 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i17,
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
+                      instancePath: instancePath + '/spec/gateway/qos',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/additionalProperties',
                       keyword: 'additionalProperties',
                       params: { additionalProperty: key30 },
                       message: 'must NOT have additional properties',
@@ -17237,16 +19463,16 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                     errors++;
                   }
                 }
-                if (data98.subnet !== undefined) {
-                  const data99 = data98.subnet;
-                  if (typeof data99 === 'string') {
-                    if (data99.length > 63) {
+                if (data98.ingress !== undefined) {
+                  const data99 = data98.ingress;
+                  if (data99 && typeof data99 == 'object' && !Array.isArray(data99)) {
+                    if (data99.rate === undefined) {
                       const err242 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/subnet',
-                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
-                        keyword: 'maxLength',
-                        params: { limit: 63 },
-                        message: 'must NOT have more than 63 characters',
+                        instancePath: instancePath + '/spec/gateway/qos/ingress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
                       };
                       if (vErrors === null) {
                         vErrors = [err242];
@@ -17255,131 +19481,484 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       }
                       errors++;
                     }
+                    for (const key31 in data99) {
+                      if (!(key31 === 'rate' || key31 === 'burst')) {
+                        const err243 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key31 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err243];
+                        } else {
+                          vErrors.push(err243);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data99.rate !== undefined) {
+                      const data100 = data99.rate;
+                      if (typeof data100 === 'string') {
+                        if (data100.length > 32) {
+                          const err244 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err244];
+                          } else {
+                            vErrors.push(err244);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err245 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err245];
+                        } else {
+                          vErrors.push(err245);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data99.burst !== undefined) {
+                      const data101 = data99.burst;
+                      if (typeof data101 === 'string') {
+                        if (data101.length > 32) {
+                          const err246 = {
+                            instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err246];
+                          } else {
+                            vErrors.push(err246);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err247 = {
+                          instancePath: instancePath + '/spec/gateway/qos/ingress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/ingress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err247];
+                        } else {
+                          vErrors.push(err247);
+                        }
+                        errors++;
+                      }
+                    }
                   } else {
-                    const err243 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i17 + '/subnet',
+                    const err248 = {
+                      instancePath: instancePath + '/spec/gateway/qos/ingress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/ingress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err248];
+                    } else {
+                      vErrors.push(err248);
+                    }
+                    errors++;
+                  }
+                }
+                if (data98.egress !== undefined) {
+                  const data102 = data98.egress;
+                  if (data102 && typeof data102 == 'object' && !Array.isArray(data102)) {
+                    if (data102.rate === undefined) {
+                      const err249 = {
+                        instancePath: instancePath + '/spec/gateway/qos/egress',
+                        schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/required',
+                        keyword: 'required',
+                        params: { missingProperty: 'rate' },
+                        message: "must have required property '" + 'rate' + "'",
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err249];
+                      } else {
+                        vErrors.push(err249);
+                      }
+                      errors++;
+                    }
+                    for (const key32 in data102) {
+                      if (!(key32 === 'rate' || key32 === 'burst')) {
+                        const err250 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key32 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err250];
+                        } else {
+                          vErrors.push(err250);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data102.rate !== undefined) {
+                      const data103 = data102.rate;
+                      if (typeof data103 === 'string') {
+                        if (data103.length > 32) {
+                          const err251 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err251];
+                          } else {
+                            vErrors.push(err251);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err252 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/rate',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/rate/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err252];
+                        } else {
+                          vErrors.push(err252);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data102.burst !== undefined) {
+                      const data104 = data102.burst;
+                      if (typeof data104 === 'string') {
+                        if (data104.length > 32) {
+                          const err253 = {
+                            instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                            schemaPath:
+                              '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err253];
+                          } else {
+                            vErrors.push(err253);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err254 = {
+                          instancePath: instancePath + '/spec/gateway/qos/egress/burst',
+                          schemaPath:
+                            '#/properties/spec/properties/gateway/properties/qos/properties/egress/properties/burst/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err254];
+                        } else {
+                          vErrors.push(err254);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err255 = {
+                      instancePath: instancePath + '/spec/gateway/qos/egress',
+                      schemaPath: '#/properties/spec/properties/gateway/properties/qos/properties/egress/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err255];
+                    } else {
+                      vErrors.push(err255);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err256 = {
+                  instancePath: instancePath + '/spec/gateway/qos',
+                  schemaPath: '#/properties/spec/properties/gateway/properties/qos/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err256];
+                } else {
+                  vErrors.push(err256);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err257 = {
+              instancePath: instancePath + '/spec/gateway',
+              schemaPath: '#/properties/spec/properties/gateway/type',
+              keyword: 'type',
+              params: { type: 'object' },
+              message: 'must be object',
+            };
+            if (vErrors === null) {
+              vErrors = [err257];
+            } else {
+              vErrors.push(err257);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedVpc !== undefined) {
+          const data105 = data3.sharedVpc;
+          if (typeof data105 === 'string') {
+            if (data105.length > 63) {
+              const err258 = {
+                instancePath: instancePath + '/spec/sharedVpc',
+                schemaPath: '#/properties/spec/properties/sharedVpc/maxLength',
+                keyword: 'maxLength',
+                params: { limit: 63 },
+                message: 'must NOT have more than 63 characters',
+              };
+              if (vErrors === null) {
+                vErrors = [err258];
+              } else {
+                vErrors.push(err258);
+              }
+              errors++;
+            }
+          } else {
+            const err259 = {
+              instancePath: instancePath + '/spec/sharedVpc',
+              schemaPath: '#/properties/spec/properties/sharedVpc/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err259];
+            } else {
+              vErrors.push(err259);
+            }
+            errors++;
+          }
+        }
+        if (data3.allowFrom !== undefined) {
+          const data106 = data3.allowFrom;
+          if (Array.isArray(data106)) {
+            if (data106.length > 16) {
+              const err260 = {
+                instancePath: instancePath + '/spec/allowFrom',
+                schemaPath: '#/properties/spec/properties/allowFrom/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err260];
+              } else {
+                vErrors.push(err260);
+              }
+              errors++;
+            }
+            const len18 = data106.length;
+            for (let i19 = 0; i19 < len18; i19++) {
+              const data107 = data106[i19];
+              if (data107 && typeof data107 == 'object' && !Array.isArray(data107)) {
+                for (const key33 in data107) {
+                  if (!(key33 === 'subnet' || key33 === 'cidr' || key33 === 'ports')) {
+                    const err261 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i19,
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key33 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err261];
+                    } else {
+                      vErrors.push(err261);
+                    }
+                    errors++;
+                  }
+                }
+                if (data107.subnet !== undefined) {
+                  const data108 = data107.subnet;
+                  if (typeof data108 === 'string') {
+                    if (data108.length > 63) {
+                      const err262 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i19 + '/subnet',
+                        schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/maxLength',
+                        keyword: 'maxLength',
+                        params: { limit: 63 },
+                        message: 'must NOT have more than 63 characters',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err262];
+                      } else {
+                        vErrors.push(err262);
+                      }
+                      errors++;
+                    }
+                  } else {
+                    const err263 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i19 + '/subnet',
                       schemaPath: '#/properties/spec/properties/allowFrom/items/properties/subnet/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err243];
+                      vErrors = [err263];
                     } else {
-                      vErrors.push(err243);
+                      vErrors.push(err263);
                     }
                     errors++;
                   }
                 }
-                if (data98.cidr !== undefined) {
-                  const data100 = data98.cidr;
-                  if (typeof data100 === 'string') {
-                    if (data100.length > 64) {
-                      const err244 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/cidr',
+                if (data107.cidr !== undefined) {
+                  const data109 = data107.cidr;
+                  if (typeof data109 === 'string') {
+                    if (data109.length > 64) {
+                      const err264 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i19 + '/cidr',
                         schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/maxLength',
                         keyword: 'maxLength',
                         params: { limit: 64 },
                         message: 'must NOT have more than 64 characters',
                       };
                       if (vErrors === null) {
-                        vErrors = [err244];
+                        vErrors = [err264];
                       } else {
-                        vErrors.push(err244);
+                        vErrors.push(err264);
                       }
                       errors++;
                     }
                   } else {
-                    const err245 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i17 + '/cidr',
+                    const err265 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i19 + '/cidr',
                       schemaPath: '#/properties/spec/properties/allowFrom/items/properties/cidr/type',
                       keyword: 'type',
                       params: { type: 'string' },
                       message: 'must be string',
                     };
                     if (vErrors === null) {
-                      vErrors = [err245];
+                      vErrors = [err265];
                     } else {
-                      vErrors.push(err245);
+                      vErrors.push(err265);
                     }
                     errors++;
                   }
                 }
-                if (data98.ports !== undefined) {
-                  const data101 = data98.ports;
-                  if (Array.isArray(data101)) {
-                    if (data101.length > 16) {
-                      const err246 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports',
+                if (data107.ports !== undefined) {
+                  const data110 = data107.ports;
+                  if (Array.isArray(data110)) {
+                    if (data110.length > 16) {
+                      const err266 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports',
                         schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/maxItems',
                         keyword: 'maxItems',
                         params: { limit: 16 },
                         message: 'must NOT have more than 16 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err246];
+                        vErrors = [err266];
                       } else {
-                        vErrors.push(err246);
+                        vErrors.push(err266);
                       }
                       errors++;
                     }
-                    if (data101.length < 1) {
-                      const err247 = {
-                        instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports',
+                    if (data110.length < 1) {
+                      const err267 = {
+                        instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports',
                         schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/minItems',
                         keyword: 'minItems',
                         params: { limit: 1 },
                         message: 'must NOT have fewer than 1 items',
                       };
                       if (vErrors === null) {
-                        vErrors = [err247];
+                        vErrors = [err267];
                       } else {
-                        vErrors.push(err247);
+                        vErrors.push(err267);
                       }
                       errors++;
                     }
-                    const len17 = data101.length;
-                    for (let i18 = 0; i18 < len17; i18++) {
-                      const data102 = data101[i18];
-                      if (data102 && typeof data102 == 'object' && !Array.isArray(data102)) {
-                        if (data102.protocol === undefined) {
-                          const err248 = {
-                            instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18,
+                    const len19 = data110.length;
+                    for (let i20 = 0; i20 < len19; i20++) {
+                      const data111 = data110[i20];
+                      if (data111 && typeof data111 == 'object' && !Array.isArray(data111)) {
+                        if (data111.protocol === undefined) {
+                          const err268 = {
+                            instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20,
                             schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/required',
                             keyword: 'required',
                             params: { missingProperty: 'protocol' },
                             message: "must have required property '" + 'protocol' + "'",
                           };
                           if (vErrors === null) {
-                            vErrors = [err248];
+                            vErrors = [err268];
                           } else {
-                            vErrors.push(err248);
+                            vErrors.push(err268);
                           }
                           errors++;
                         }
-                        for (const key31 in data102) {
-                          if (!(key31 === 'protocol' || key31 === 'port' || key31 === 'endPort')) {
-                            const err249 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18,
+                        for (const key34 in data111) {
+                          if (!(key34 === 'protocol' || key34 === 'port' || key34 === 'endPort')) {
+                            const err269 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20,
                               schemaPath:
                                 '#/properties/spec/properties/allowFrom/items/properties/ports/items/additionalProperties',
                               keyword: 'additionalProperties',
-                              params: { additionalProperty: key31 },
+                              params: { additionalProperty: key34 },
                               message: 'must NOT have additional properties',
                             };
                             if (vErrors === null) {
-                              vErrors = [err249];
+                              vErrors = [err269];
                             } else {
-                              vErrors.push(err249);
+                              vErrors.push(err269);
                             }
                             errors++;
                           }
                         }
-                        if (data102.protocol !== undefined) {
-                          const data103 = data102.protocol;
-                          if (typeof data103 !== 'string') {
-                            const err250 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/protocol',
+                        if (data111.protocol !== undefined) {
+                          const data112 = data111.protocol;
+                          if (typeof data112 !== 'string') {
+                            const err270 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/type',
                               keyword: 'type',
@@ -17387,15 +19966,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be string',
                             };
                             if (vErrors === null) {
-                              vErrors = [err250];
+                              vErrors = [err270];
                             } else {
-                              vErrors.push(err250);
+                              vErrors.push(err270);
                             }
                             errors++;
                           }
-                          if (!(data103 === 'TCP' || data103 === 'UDP' || data103 === 'SCTP')) {
-                            const err251 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/protocol',
+                          if (!(data112 === 'TCP' || data112 === 'UDP' || data112 === 'SCTP')) {
+                            const err271 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/protocol',
                               schemaPath:
                                 '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/protocol/enum',
                               keyword: 'enum',
@@ -17407,378 +19986,23 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be equal to one of the allowed values',
                             };
                             if (vErrors === null) {
-                              vErrors = [err251];
+                              vErrors = [err271];
                             } else {
-                              vErrors.push(err251);
+                              vErrors.push(err271);
                             }
                             errors++;
                           }
                         }
-                        if (data102.port !== undefined) {
-                          const data104 = data102.port;
-                          if (!(typeof data104 == 'number' && !(data104 % 1) && !isNaN(data104) && isFinite(data104))) {
-                            const err252 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/port',
+                        if (data111.port !== undefined) {
+                          const data113 = data111.port;
+                          if (!(typeof data113 == 'number' && !(data113 % 1) && !isNaN(data113) && isFinite(data113))) {
+                            const err272 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/port',
                               schemaPath:
                                 '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/type',
                               keyword: 'type',
                               params: { type: 'integer' },
                               message: 'must be integer',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err252];
-                            } else {
-                              vErrors.push(err252);
-                            }
-                            errors++;
-                          }
-                          if (typeof data104 == 'number' && isFinite(data104)) {
-                            if (data104 > 65535 || isNaN(data104)) {
-                              const err253 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/port',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/maximum',
-                                keyword: 'maximum',
-                                params: { comparison: '<=', limit: 65535 },
-                                message: 'must be <= 65535',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err253];
-                              } else {
-                                vErrors.push(err253);
-                              }
-                              errors++;
-                            }
-                            if (data104 < 1 || isNaN(data104)) {
-                              const err254 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/port',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/minimum',
-                                keyword: 'minimum',
-                                params: { comparison: '>=', limit: 1 },
-                                message: 'must be >= 1',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err254];
-                              } else {
-                                vErrors.push(err254);
-                              }
-                              errors++;
-                            }
-                          }
-                        }
-                        if (data102.endPort !== undefined) {
-                          const data105 = data102.endPort;
-                          if (!(typeof data105 == 'number' && !(data105 % 1) && !isNaN(data105) && isFinite(data105))) {
-                            const err255 = {
-                              instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/endPort',
-                              schemaPath:
-                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/type',
-                              keyword: 'type',
-                              params: { type: 'integer' },
-                              message: 'must be integer',
-                            };
-                            if (vErrors === null) {
-                              vErrors = [err255];
-                            } else {
-                              vErrors.push(err255);
-                            }
-                            errors++;
-                          }
-                          if (typeof data105 == 'number' && isFinite(data105)) {
-                            if (data105 > 65535 || isNaN(data105)) {
-                              const err256 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/endPort',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/maximum',
-                                keyword: 'maximum',
-                                params: { comparison: '<=', limit: 65535 },
-                                message: 'must be <= 65535',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err256];
-                              } else {
-                                vErrors.push(err256);
-                              }
-                              errors++;
-                            }
-                            if (data105 < 1 || isNaN(data105)) {
-                              const err257 = {
-                                instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18 + '/endPort',
-                                schemaPath:
-                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/minimum',
-                                keyword: 'minimum',
-                                params: { comparison: '>=', limit: 1 },
-                                message: 'must be >= 1',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err257];
-                              } else {
-                                vErrors.push(err257);
-                              }
-                              errors++;
-                            }
-                          }
-                        }
-                      } else {
-                        const err258 = {
-                          instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports/' + i18,
-                          schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/type',
-                          keyword: 'type',
-                          params: { type: 'object' },
-                          message: 'must be object',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err258];
-                        } else {
-                          vErrors.push(err258);
-                        }
-                        errors++;
-                      }
-                    }
-                  } else {
-                    const err259 = {
-                      instancePath: instancePath + '/spec/allowFrom/' + i17 + '/ports',
-                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/type',
-                      keyword: 'type',
-                      params: { type: 'array' },
-                      message: 'must be array',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err259];
-                    } else {
-                      vErrors.push(err259);
-                    }
-                    errors++;
-                  }
-                }
-              } else {
-                const err260 = {
-                  instancePath: instancePath + '/spec/allowFrom/' + i17,
-                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
-                  keyword: 'type',
-                  params: { type: 'object' },
-                  message: 'must be object',
-                };
-                if (vErrors === null) {
-                  vErrors = [err260];
-                } else {
-                  vErrors.push(err260);
-                }
-                errors++;
-              }
-            }
-          } else {
-            const err261 = {
-              instancePath: instancePath + '/spec/allowFrom',
-              schemaPath: '#/properties/spec/properties/allowFrom/type',
-              keyword: 'type',
-              params: { type: 'array' },
-              message: 'must be array',
-            };
-            if (vErrors === null) {
-              vErrors = [err261];
-            } else {
-              vErrors.push(err261);
-            }
-            errors++;
-          }
-        }
-        if (data3.interfaces !== undefined) {
-          const data106 = data3.interfaces;
-          if (typeof data106 !== 'string') {
-            const err262 = {
-              instancePath: instancePath + '/spec/interfaces',
-              schemaPath: '#/properties/spec/properties/interfaces/type',
-              keyword: 'type',
-              params: { type: 'string' },
-              message: 'must be string',
-            };
-            if (vErrors === null) {
-              vErrors = [err262];
-            } else {
-              vErrors.push(err262);
-            }
-            errors++;
-          }
-          if (!(data106 === 'All' || data106 === 'Additional')) {
-            const err263 = {
-              instancePath: instancePath + '/spec/interfaces',
-              schemaPath: '#/properties/spec/properties/interfaces/enum',
-              keyword: 'enum',
-              params: { allowedValues: schema15.properties.spec.properties.interfaces.enum },
-              message: 'must be equal to one of the allowed values',
-            };
-            if (vErrors === null) {
-              vErrors = [err263];
-            } else {
-              vErrors.push(err263);
-            }
-            errors++;
-          }
-        }
-        if (data3.grants !== undefined) {
-          const data107 = data3.grants;
-          if (data107 && typeof data107 == 'object' && !Array.isArray(data107)) {
-            for (const key32 in data107) {
-              if (!(key32 === 'nodeEgress' || key32 === 'exposedServices' || key32 === 'sharedServices')) {
-                const err264 = {
-                  instancePath: instancePath + '/spec/grants',
-                  schemaPath: '#/properties/spec/properties/grants/additionalProperties',
-                  keyword: 'additionalProperties',
-                  params: { additionalProperty: key32 },
-                  message: 'must NOT have additional properties',
-                };
-                if (vErrors === null) {
-                  vErrors = [err264];
-                } else {
-                  vErrors.push(err264);
-                }
-                errors++;
-              }
-            }
-            if (data107.nodeEgress !== undefined) {
-              if (typeof data107.nodeEgress !== 'boolean') {
-                const err265 = {
-                  instancePath: instancePath + '/spec/grants/nodeEgress',
-                  schemaPath: '#/properties/spec/properties/grants/properties/nodeEgress/type',
-                  keyword: 'type',
-                  params: { type: 'boolean' },
-                  message: 'must be boolean',
-                };
-                if (vErrors === null) {
-                  vErrors = [err265];
-                } else {
-                  vErrors.push(err265);
-                }
-                errors++;
-              }
-            }
-            if (data107.exposedServices !== undefined) {
-              if (typeof data107.exposedServices !== 'boolean') {
-                const err266 = {
-                  instancePath: instancePath + '/spec/grants/exposedServices',
-                  schemaPath: '#/properties/spec/properties/grants/properties/exposedServices/type',
-                  keyword: 'type',
-                  params: { type: 'boolean' },
-                  message: 'must be boolean',
-                };
-                if (vErrors === null) {
-                  vErrors = [err266];
-                } else {
-                  vErrors.push(err266);
-                }
-                errors++;
-              }
-            }
-            if (data107.sharedServices !== undefined) {
-              const data110 = data107.sharedServices;
-              if (data110 && typeof data110 == 'object' && !Array.isArray(data110)) {
-                if (data110.namespaceSelector === undefined) {
-                  const err267 = {
-                    instancePath: instancePath + '/spec/grants/sharedServices',
-                    schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/required',
-                    keyword: 'required',
-                    params: { missingProperty: 'namespaceSelector' },
-                    message: "must have required property '" + 'namespaceSelector' + "'",
-                  };
-                  if (vErrors === null) {
-                    vErrors = [err267];
-                  } else {
-                    vErrors.push(err267);
-                  }
-                  errors++;
-                }
-                for (const key33 in data110) {
-                  if (!(key33 === 'namespaceSelector')) {
-                    const err268 = {
-                      instancePath: instancePath + '/spec/grants/sharedServices',
-                      schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/additionalProperties',
-                      keyword: 'additionalProperties',
-                      params: { additionalProperty: key33 },
-                      message: 'must NOT have additional properties',
-                    };
-                    if (vErrors === null) {
-                      vErrors = [err268];
-                    } else {
-                      vErrors.push(err268);
-                    }
-                    errors++;
-                  }
-                }
-                if (data110.namespaceSelector !== undefined) {
-                  const data111 = data110.namespaceSelector;
-                  if (data111 && typeof data111 == 'object' && !Array.isArray(data111)) {
-                    for (const key34 in data111) {
-                      if (!(key34 === 'matchLabels' || key34 === 'matchExpressions')) {
-                        const err269 = {
-                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
-                          schemaPath:
-                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/additionalProperties',
-                          keyword: 'additionalProperties',
-                          params: { additionalProperty: key34 },
-                          message: 'must NOT have additional properties',
-                        };
-                        if (vErrors === null) {
-                          vErrors = [err269];
-                        } else {
-                          vErrors.push(err269);
-                        }
-                        errors++;
-                      }
-                    }
-                    if (data111.matchLabels !== undefined) {
-                      const data112 = data111.matchLabels;
-                      if (data112 && typeof data112 == 'object' && !Array.isArray(data112)) {
-                        if (Object.keys(data112).length > 32) {
-                          const err270 = {
-                            instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
-                            schemaPath:
-                              '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/maxProperties',
-                            keyword: 'maxProperties',
-                            params: { limit: 32 },
-                            message: 'must NOT have more than 32 properties',
-                          };
-                          if (vErrors === null) {
-                            vErrors = [err270];
-                          } else {
-                            vErrors.push(err270);
-                          }
-                          errors++;
-                        }
-                        for (const key35 in data112) {
-                          const data113 = data112[key35];
-                          if (typeof data113 === 'string') {
-                            if (data113.length > 63) {
-                              const err271 = {
-                                instancePath:
-                                  instancePath +
-                                  '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
-                                  key35.replace(/~/g, '~0').replace(/\//g, '~1'),
-                                schemaPath:
-                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
-                                keyword: 'maxLength',
-                                params: { limit: 63 },
-                                message: 'must NOT have more than 63 characters',
-                              };
-                              if (vErrors === null) {
-                                vErrors = [err271];
-                              } else {
-                                vErrors.push(err271);
-                              }
-                              errors++;
-                            }
-                          } else {
-                            const err272 = {
-                              instancePath:
-                                instancePath +
-                                '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
-                                key35.replace(/~/g, '~0').replace(/\//g, '~1'),
-                              schemaPath:
-                                '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
-                              keyword: 'type',
-                              params: { type: 'string' },
-                              message: 'must be string',
                             };
                             if (vErrors === null) {
                               vErrors = [err272];
@@ -17787,9 +20011,364 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             }
                             errors++;
                           }
+                          if (typeof data113 == 'number' && isFinite(data113)) {
+                            if (data113 > 65535 || isNaN(data113)) {
+                              const err273 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/port',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/maximum',
+                                keyword: 'maximum',
+                                params: { comparison: '<=', limit: 65535 },
+                                message: 'must be <= 65535',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err273];
+                              } else {
+                                vErrors.push(err273);
+                              }
+                              errors++;
+                            }
+                            if (data113 < 1 || isNaN(data113)) {
+                              const err274 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/port',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/port/minimum',
+                                keyword: 'minimum',
+                                params: { comparison: '>=', limit: 1 },
+                                message: 'must be >= 1',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err274];
+                              } else {
+                                vErrors.push(err274);
+                              }
+                              errors++;
+                            }
+                          }
+                        }
+                        if (data111.endPort !== undefined) {
+                          const data114 = data111.endPort;
+                          if (!(typeof data114 == 'number' && !(data114 % 1) && !isNaN(data114) && isFinite(data114))) {
+                            const err275 = {
+                              instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/endPort',
+                              schemaPath:
+                                '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/type',
+                              keyword: 'type',
+                              params: { type: 'integer' },
+                              message: 'must be integer',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err275];
+                            } else {
+                              vErrors.push(err275);
+                            }
+                            errors++;
+                          }
+                          if (typeof data114 == 'number' && isFinite(data114)) {
+                            if (data114 > 65535 || isNaN(data114)) {
+                              const err276 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/endPort',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/maximum',
+                                keyword: 'maximum',
+                                params: { comparison: '<=', limit: 65535 },
+                                message: 'must be <= 65535',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err276];
+                              } else {
+                                vErrors.push(err276);
+                              }
+                              errors++;
+                            }
+                            if (data114 < 1 || isNaN(data114)) {
+                              const err277 = {
+                                instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20 + '/endPort',
+                                schemaPath:
+                                  '#/properties/spec/properties/allowFrom/items/properties/ports/items/properties/endPort/minimum',
+                                keyword: 'minimum',
+                                params: { comparison: '>=', limit: 1 },
+                                message: 'must be >= 1',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err277];
+                              } else {
+                                vErrors.push(err277);
+                              }
+                              errors++;
+                            }
+                          }
                         }
                       } else {
-                        const err273 = {
+                        const err278 = {
+                          instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports/' + i20,
+                          schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err278];
+                        } else {
+                          vErrors.push(err278);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err279 = {
+                      instancePath: instancePath + '/spec/allowFrom/' + i19 + '/ports',
+                      schemaPath: '#/properties/spec/properties/allowFrom/items/properties/ports/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err279];
+                    } else {
+                      vErrors.push(err279);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err280 = {
+                  instancePath: instancePath + '/spec/allowFrom/' + i19,
+                  schemaPath: '#/properties/spec/properties/allowFrom/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err280];
+                } else {
+                  vErrors.push(err280);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err281 = {
+              instancePath: instancePath + '/spec/allowFrom',
+              schemaPath: '#/properties/spec/properties/allowFrom/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err281];
+            } else {
+              vErrors.push(err281);
+            }
+            errors++;
+          }
+        }
+        if (data3.interfaces !== undefined) {
+          const data115 = data3.interfaces;
+          if (typeof data115 !== 'string') {
+            const err282 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/type',
+              keyword: 'type',
+              params: { type: 'string' },
+              message: 'must be string',
+            };
+            if (vErrors === null) {
+              vErrors = [err282];
+            } else {
+              vErrors.push(err282);
+            }
+            errors++;
+          }
+          if (!(data115 === 'All' || data115 === 'Additional')) {
+            const err283 = {
+              instancePath: instancePath + '/spec/interfaces',
+              schemaPath: '#/properties/spec/properties/interfaces/enum',
+              keyword: 'enum',
+              params: { allowedValues: schema15.properties.spec.properties.interfaces.enum },
+              message: 'must be equal to one of the allowed values',
+            };
+            if (vErrors === null) {
+              vErrors = [err283];
+            } else {
+              vErrors.push(err283);
+            }
+            errors++;
+          }
+        }
+        if (data3.grants !== undefined) {
+          const data116 = data3.grants;
+          if (data116 && typeof data116 == 'object' && !Array.isArray(data116)) {
+            for (const key35 in data116) {
+              if (!(key35 === 'nodeEgress' || key35 === 'exposedServices' || key35 === 'sharedServices')) {
+                const err284 = {
+                  instancePath: instancePath + '/spec/grants',
+                  schemaPath: '#/properties/spec/properties/grants/additionalProperties',
+                  keyword: 'additionalProperties',
+                  params: { additionalProperty: key35 },
+                  message: 'must NOT have additional properties',
+                };
+                if (vErrors === null) {
+                  vErrors = [err284];
+                } else {
+                  vErrors.push(err284);
+                }
+                errors++;
+              }
+            }
+            if (data116.nodeEgress !== undefined) {
+              if (typeof data116.nodeEgress !== 'boolean') {
+                const err285 = {
+                  instancePath: instancePath + '/spec/grants/nodeEgress',
+                  schemaPath: '#/properties/spec/properties/grants/properties/nodeEgress/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err285];
+                } else {
+                  vErrors.push(err285);
+                }
+                errors++;
+              }
+            }
+            if (data116.exposedServices !== undefined) {
+              if (typeof data116.exposedServices !== 'boolean') {
+                const err286 = {
+                  instancePath: instancePath + '/spec/grants/exposedServices',
+                  schemaPath: '#/properties/spec/properties/grants/properties/exposedServices/type',
+                  keyword: 'type',
+                  params: { type: 'boolean' },
+                  message: 'must be boolean',
+                };
+                if (vErrors === null) {
+                  vErrors = [err286];
+                } else {
+                  vErrors.push(err286);
+                }
+                errors++;
+              }
+            }
+            if (data116.sharedServices !== undefined) {
+              const data119 = data116.sharedServices;
+              if (data119 && typeof data119 == 'object' && !Array.isArray(data119)) {
+                if (data119.namespaceSelector === undefined) {
+                  const err287 = {
+                    instancePath: instancePath + '/spec/grants/sharedServices',
+                    schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/required',
+                    keyword: 'required',
+                    params: { missingProperty: 'namespaceSelector' },
+                    message: "must have required property '" + 'namespaceSelector' + "'",
+                  };
+                  if (vErrors === null) {
+                    vErrors = [err287];
+                  } else {
+                    vErrors.push(err287);
+                  }
+                  errors++;
+                }
+                for (const key36 in data119) {
+                  if (!(key36 === 'namespaceSelector')) {
+                    const err288 = {
+                      instancePath: instancePath + '/spec/grants/sharedServices',
+                      schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key36 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err288];
+                    } else {
+                      vErrors.push(err288);
+                    }
+                    errors++;
+                  }
+                }
+                if (data119.namespaceSelector !== undefined) {
+                  const data120 = data119.namespaceSelector;
+                  if (data120 && typeof data120 == 'object' && !Array.isArray(data120)) {
+                    for (const key37 in data120) {
+                      if (!(key37 === 'matchLabels' || key37 === 'matchExpressions')) {
+                        const err289 = {
+                          instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
+                          schemaPath:
+                            '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/additionalProperties',
+                          keyword: 'additionalProperties',
+                          params: { additionalProperty: key37 },
+                          message: 'must NOT have additional properties',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err289];
+                        } else {
+                          vErrors.push(err289);
+                        }
+                        errors++;
+                      }
+                    }
+                    if (data120.matchLabels !== undefined) {
+                      const data121 = data120.matchLabels;
+                      if (data121 && typeof data121 == 'object' && !Array.isArray(data121)) {
+                        if (Object.keys(data121).length > 32) {
+                          const err290 = {
+                            instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
+                            schemaPath:
+                              '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/maxProperties',
+                            keyword: 'maxProperties',
+                            params: { limit: 32 },
+                            message: 'must NOT have more than 32 properties',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err290];
+                          } else {
+                            vErrors.push(err290);
+                          }
+                          errors++;
+                        }
+                        for (const key38 in data121) {
+                          const data122 = data121[key38];
+                          if (typeof data122 === 'string') {
+                            if (data122.length > 63) {
+                              const err291 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
+                                  key38.replace(/~/g, '~0').replace(/\//g, '~1'),
+                                schemaPath:
+                                  '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 63 },
+                                message: 'must NOT have more than 63 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err291];
+                              } else {
+                                vErrors.push(err291);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err292 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/grants/sharedServices/namespaceSelector/matchLabels/' +
+                                key38.replace(/~/g, '~0').replace(/\//g, '~1'),
+                              schemaPath:
+                                '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/additionalProperties/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err292];
+                            } else {
+                              vErrors.push(err292);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err293 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchLabels',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchLabels/type',
@@ -17798,18 +20377,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be object',
                         };
                         if (vErrors === null) {
-                          vErrors = [err273];
+                          vErrors = [err293];
                         } else {
-                          vErrors.push(err273);
+                          vErrors.push(err293);
                         }
                         errors++;
                       }
                     }
-                    if (data111.matchExpressions !== undefined) {
-                      const data114 = data111.matchExpressions;
-                      if (Array.isArray(data114)) {
-                        if (data114.length > 16) {
-                          const err274 = {
+                    if (data120.matchExpressions !== undefined) {
+                      const data123 = data120.matchExpressions;
+                      if (Array.isArray(data123)) {
+                        if (data123.length > 16) {
+                          const err294 = {
                             instancePath:
                               instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
                             schemaPath:
@@ -17819,22 +20398,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                             message: 'must NOT have more than 16 items',
                           };
                           if (vErrors === null) {
-                            vErrors = [err274];
+                            vErrors = [err294];
                           } else {
-                            vErrors.push(err274);
+                            vErrors.push(err294);
                           }
                           errors++;
                         }
-                        const len18 = data114.length;
-                        for (let i19 = 0; i19 < len18; i19++) {
-                          const data115 = data114[i19];
-                          if (data115 && typeof data115 == 'object' && !Array.isArray(data115)) {
-                            if (data115.key === undefined) {
-                              const err275 = {
+                        const len20 = data123.length;
+                        for (let i21 = 0; i21 < len20; i21++) {
+                          const data124 = data123[i21];
+                          if (data124 && typeof data124 == 'object' && !Array.isArray(data124)) {
+                            if (data124.key === undefined) {
+                              const err295 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                  i19,
+                                  i21,
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -17842,18 +20421,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'key' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err275];
+                                vErrors = [err295];
                               } else {
-                                vErrors.push(err275);
+                                vErrors.push(err295);
                               }
                               errors++;
                             }
-                            if (data115.operator === undefined) {
-                              const err276 = {
+                            if (data124.operator === undefined) {
+                              const err296 = {
                                 instancePath:
                                   instancePath +
                                   '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                  i19,
+                                  i21,
                                 schemaPath:
                                   '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/required',
                                 keyword: 'required',
@@ -17861,42 +20440,42 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                 message: "must have required property '" + 'operator' + "'",
                               };
                               if (vErrors === null) {
-                                vErrors = [err276];
+                                vErrors = [err296];
                               } else {
-                                vErrors.push(err276);
+                                vErrors.push(err296);
                               }
                               errors++;
                             }
-                            for (const key36 in data115) {
-                              if (!(key36 === 'key' || key36 === 'operator' || key36 === 'values')) {
-                                const err277 = {
+                            for (const key39 in data124) {
+                              if (!(key39 === 'key' || key39 === 'operator' || key39 === 'values')) {
+                                const err297 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i19,
+                                    i21,
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/additionalProperties',
                                   keyword: 'additionalProperties',
-                                  params: { additionalProperty: key36 },
+                                  params: { additionalProperty: key39 },
                                   message: 'must NOT have additional properties',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err277];
+                                  vErrors = [err297];
                                 } else {
-                                  vErrors.push(err277);
+                                  vErrors.push(err297);
                                 }
                                 errors++;
                               }
                             }
-                            if (data115.key !== undefined) {
-                              const data116 = data115.key;
-                              if (typeof data116 === 'string') {
-                                if (data116.length > 317) {
-                                  const err278 = {
+                            if (data124.key !== undefined) {
+                              const data125 = data124.key;
+                              if (typeof data125 === 'string') {
+                                if (data125.length > 317) {
+                                  const err298 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                      i19 +
+                                      i21 +
                                       '/key',
                                     schemaPath:
                                       '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/maxLength',
@@ -17905,18 +20484,18 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 317 characters',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err278];
+                                    vErrors = [err298];
                                   } else {
-                                    vErrors.push(err278);
+                                    vErrors.push(err298);
                                   }
                                   errors++;
                                 }
                               } else {
-                                const err279 = {
+                                const err299 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i19 +
+                                    i21 +
                                     '/key',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/key/type',
@@ -17925,21 +20504,21 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err279];
+                                  vErrors = [err299];
                                 } else {
-                                  vErrors.push(err279);
+                                  vErrors.push(err299);
                                 }
                                 errors++;
                               }
                             }
-                            if (data115.operator !== undefined) {
-                              const data117 = data115.operator;
-                              if (typeof data117 !== 'string') {
-                                const err280 = {
+                            if (data124.operator !== undefined) {
+                              const data126 = data124.operator;
+                              if (typeof data126 !== 'string') {
+                                const err300 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i19 +
+                                    i21 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/type',
@@ -17948,25 +20527,25 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be string',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err280];
+                                  vErrors = [err300];
                                 } else {
-                                  vErrors.push(err280);
+                                  vErrors.push(err300);
                                 }
                                 errors++;
                               }
                               if (
                                 !(
-                                  data117 === 'In' ||
-                                  data117 === 'NotIn' ||
-                                  data117 === 'Exists' ||
-                                  data117 === 'DoesNotExist'
+                                  data126 === 'In' ||
+                                  data126 === 'NotIn' ||
+                                  data126 === 'Exists' ||
+                                  data126 === 'DoesNotExist'
                                 )
                               ) {
-                                const err281 = {
+                                const err301 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i19 +
+                                    i21 +
                                     '/operator',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/operator/enum',
@@ -17979,22 +20558,22 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be equal to one of the allowed values',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err281];
+                                  vErrors = [err301];
                                 } else {
-                                  vErrors.push(err281);
+                                  vErrors.push(err301);
                                 }
                                 errors++;
                               }
                             }
-                            if (data115.values !== undefined) {
-                              const data118 = data115.values;
-                              if (Array.isArray(data118)) {
-                                if (data118.length > 32) {
-                                  const err282 = {
+                            if (data124.values !== undefined) {
+                              const data127 = data124.values;
+                              if (Array.isArray(data127)) {
+                                if (data127.length > 32) {
+                                  const err302 = {
                                     instancePath:
                                       instancePath +
                                       '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                      i19 +
+                                      i21 +
                                       '/values',
                                     schemaPath:
                                       '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/maxItems',
@@ -18003,24 +20582,24 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                     message: 'must NOT have more than 32 items',
                                   };
                                   if (vErrors === null) {
-                                    vErrors = [err282];
+                                    vErrors = [err302];
                                   } else {
-                                    vErrors.push(err282);
+                                    vErrors.push(err302);
                                   }
                                   errors++;
                                 }
-                                const len19 = data118.length;
-                                for (let i20 = 0; i20 < len19; i20++) {
-                                  const data119 = data118[i20];
-                                  if (typeof data119 === 'string') {
-                                    if (data119.length > 63) {
-                                      const err283 = {
+                                const len21 = data127.length;
+                                for (let i22 = 0; i22 < len21; i22++) {
+                                  const data128 = data127[i22];
+                                  if (typeof data128 === 'string') {
+                                    if (data128.length > 63) {
+                                      const err303 = {
                                         instancePath:
                                           instancePath +
                                           '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                          i19 +
+                                          i21 +
                                           '/values/' +
-                                          i20,
+                                          i22,
                                         schemaPath:
                                           '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/maxLength',
                                         keyword: 'maxLength',
@@ -18028,20 +20607,20 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                         message: 'must NOT have more than 63 characters',
                                       };
                                       if (vErrors === null) {
-                                        vErrors = [err283];
+                                        vErrors = [err303];
                                       } else {
-                                        vErrors.push(err283);
+                                        vErrors.push(err303);
                                       }
                                       errors++;
                                     }
                                   } else {
-                                    const err284 = {
+                                    const err304 = {
                                       instancePath:
                                         instancePath +
                                         '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                        i19 +
+                                        i21 +
                                         '/values/' +
-                                        i20,
+                                        i22,
                                       schemaPath:
                                         '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/items/type',
                                       keyword: 'type',
@@ -18049,19 +20628,19 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                       message: 'must be string',
                                     };
                                     if (vErrors === null) {
-                                      vErrors = [err284];
+                                      vErrors = [err304];
                                     } else {
-                                      vErrors.push(err284);
+                                      vErrors.push(err304);
                                     }
                                     errors++;
                                   }
                                 }
                               } else {
-                                const err285 = {
+                                const err305 = {
                                   instancePath:
                                     instancePath +
                                     '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' +
-                                    i19 +
+                                    i21 +
                                     '/values',
                                   schemaPath:
                                     '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/properties/values/type',
@@ -18070,17 +20649,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                                   message: 'must be array',
                                 };
                                 if (vErrors === null) {
-                                  vErrors = [err285];
+                                  vErrors = [err305];
                                 } else {
-                                  vErrors.push(err285);
+                                  vErrors.push(err305);
                                 }
                                 errors++;
                               }
                             }
                           } else {
-                            const err286 = {
+                            const err306 = {
                               instancePath:
-                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i19,
+                                instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions/' + i21,
                               schemaPath:
                                 '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/items/type',
                               keyword: 'type',
@@ -18088,15 +20667,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                               message: 'must be object',
                             };
                             if (vErrors === null) {
-                              vErrors = [err286];
+                              vErrors = [err306];
                             } else {
-                              vErrors.push(err286);
+                              vErrors.push(err306);
                             }
                             errors++;
                           }
                         }
                       } else {
-                        const err287 = {
+                        const err307 = {
                           instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector/matchExpressions',
                           schemaPath:
                             '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/properties/matchExpressions/type',
@@ -18105,15 +20684,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                           message: 'must be array',
                         };
                         if (vErrors === null) {
-                          vErrors = [err287];
+                          vErrors = [err307];
                         } else {
-                          vErrors.push(err287);
+                          vErrors.push(err307);
                         }
                         errors++;
                       }
                     }
                   } else {
-                    const err288 = {
+                    const err308 = {
                       instancePath: instancePath + '/spec/grants/sharedServices/namespaceSelector',
                       schemaPath:
                         '#/properties/spec/properties/grants/properties/sharedServices/properties/namespaceSelector/type',
@@ -18122,15 +20701,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                       message: 'must be object',
                     };
                     if (vErrors === null) {
-                      vErrors = [err288];
+                      vErrors = [err308];
                     } else {
-                      vErrors.push(err288);
+                      vErrors.push(err308);
                     }
                     errors++;
                   }
                 }
               } else {
-                const err289 = {
+                const err309 = {
                   instancePath: instancePath + '/spec/grants/sharedServices',
                   schemaPath: '#/properties/spec/properties/grants/properties/sharedServices/type',
                   keyword: 'type',
@@ -18138,15 +20717,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
                   message: 'must be object',
                 };
                 if (vErrors === null) {
-                  vErrors = [err289];
+                  vErrors = [err309];
                 } else {
-                  vErrors.push(err289);
+                  vErrors.push(err309);
                 }
                 errors++;
               }
             }
           } else {
-            const err290 = {
+            const err310 = {
               instancePath: instancePath + '/spec/grants',
               schemaPath: '#/properties/spec/properties/grants/type',
               keyword: 'type',
@@ -18154,15 +20733,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be object',
             };
             if (vErrors === null) {
-              vErrors = [err290];
+              vErrors = [err310];
             } else {
-              vErrors.push(err290);
+              vErrors.push(err310);
             }
             errors++;
           }
         }
       } else {
-        const err291 = {
+        const err311 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -18170,17 +20749,17 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err291];
+          vErrors = [err311];
         } else {
-          vErrors.push(err291);
+          vErrors.push(err311);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data120 = data.status;
-      if (!(data120 && typeof data120 == 'object' && !Array.isArray(data120))) {
-        const err292 = {
+      const data129 = data.status;
+      if (!(data129 && typeof data129 == 'object' && !Array.isArray(data129))) {
+        const err312 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -18188,15 +20767,15 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err292];
+          vErrors = [err312];
         } else {
-          vErrors.push(err292);
+          vErrors.push(err312);
         }
         errors++;
       }
     }
   } else {
-    const err293 = {
+    const err313 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -18204,9 +20783,9 @@ function validate14(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err293];
+      vErrors = [err313];
     } else {
-      vErrors.push(err293);
+      vErrors.push(err313);
     }
     errors++;
   }
@@ -18342,6 +20921,66 @@ const schema16 = {
           additionalProperties: false,
         },
         exposedServices: { type: 'array', maxItems: 16, uniqueItems: true, items: { type: 'string', maxLength: 63 } },
+        exposedServiceSelectors: {
+          type: 'array',
+          maxItems: 4,
+          items: {
+            type: 'object',
+            properties: {
+              matchLabels: {
+                type: 'object',
+                maxProperties: 32,
+                additionalProperties: { type: 'string', maxLength: 63 },
+              },
+              matchExpressions: {
+                type: 'array',
+                maxItems: 16,
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string', maxLength: 317 },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                  },
+                  required: ['key', 'operator'],
+                  additionalProperties: false,
+                },
+              },
+            },
+            required: [],
+            additionalProperties: false,
+          },
+        },
+        sharedServiceSelectors: {
+          type: 'array',
+          maxItems: 4,
+          items: {
+            type: 'object',
+            properties: {
+              matchLabels: {
+                type: 'object',
+                maxProperties: 32,
+                additionalProperties: { type: 'string', maxLength: 63 },
+              },
+              matchExpressions: {
+                type: 'array',
+                maxItems: 16,
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string', maxLength: 317 },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', maxItems: 32, items: { type: 'string', maxLength: 63 } },
+                  },
+                  required: ['key', 'operator'],
+                  additionalProperties: false,
+                },
+              },
+            },
+            required: [],
+            additionalProperties: false,
+          },
+        },
         sharedServices: { type: 'array', maxItems: 16, uniqueItems: true, items: { type: 'string', maxLength: 63 } },
       },
       required: [],
@@ -18452,6 +21091,8 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               key1 === 'peers' ||
               key1 === 'allocated' ||
               key1 === 'exposedServices' ||
+              key1 === 'exposedServiceSelectors' ||
+              key1 === 'sharedServiceSelectors' ||
               key1 === 'sharedServices'
             )
           ) {
@@ -20604,16 +23245,16 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
             errors++;
           }
         }
-        if (data3.sharedServices !== undefined) {
-          const data52 = data3.sharedServices;
+        if (data3.exposedServiceSelectors !== undefined) {
+          const data52 = data3.exposedServiceSelectors;
           if (Array.isArray(data52)) {
-            if (data52.length > 16) {
+            if (data52.length > 4) {
               const err123 = {
-                instancePath: instancePath + '/spec/sharedServices',
-                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                instancePath: instancePath + '/spec/exposedServiceSelectors',
+                schemaPath: '#/properties/spec/properties/exposedServiceSelectors/maxItems',
                 keyword: 'maxItems',
-                params: { limit: 16 },
-                message: 'must NOT have more than 16 items',
+                params: { limit: 4 },
+                message: 'must NOT have more than 4 items',
               };
               if (vErrors === null) {
                 vErrors = [err123];
@@ -20625,69 +23266,997 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
             const len14 = data52.length;
             for (let i16 = 0; i16 < len14; i16++) {
               const data53 = data52[i16];
-              if (typeof data53 === 'string') {
-                if (data53.length > 63) {
-                  const err124 = {
-                    instancePath: instancePath + '/spec/sharedServices/' + i16,
+              if (data53 && typeof data53 == 'object' && !Array.isArray(data53)) {
+                for (const key11 in data53) {
+                  if (!(key11 === 'matchLabels' || key11 === 'matchExpressions')) {
+                    const err124 = {
+                      instancePath: instancePath + '/spec/exposedServiceSelectors/' + i16,
+                      schemaPath: '#/properties/spec/properties/exposedServiceSelectors/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key11 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err124];
+                    } else {
+                      vErrors.push(err124);
+                    }
+                    errors++;
+                  }
+                }
+                if (data53.matchLabels !== undefined) {
+                  const data54 = data53.matchLabels;
+                  if (data54 && typeof data54 == 'object' && !Array.isArray(data54)) {
+                    if (Object.keys(data54).length > 32) {
+                      const err125 = {
+                        instancePath: instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchLabels',
+                        schemaPath:
+                          '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchLabels/maxProperties',
+                        keyword: 'maxProperties',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 properties',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err125];
+                      } else {
+                        vErrors.push(err125);
+                      }
+                      errors++;
+                    }
+                    for (const key12 in data54) {
+                      const data55 = data54[key12];
+                      if (typeof data55 === 'string') {
+                        if (data55.length > 63) {
+                          const err126 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/exposedServiceSelectors/' +
+                              i16 +
+                              '/matchLabels/' +
+                              key12.replace(/~/g, '~0').replace(/\//g, '~1'),
+                            schemaPath:
+                              '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchLabels/additionalProperties/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err126];
+                          } else {
+                            vErrors.push(err126);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err127 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/exposedServiceSelectors/' +
+                            i16 +
+                            '/matchLabels/' +
+                            key12.replace(/~/g, '~0').replace(/\//g, '~1'),
+                          schemaPath:
+                            '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchLabels/additionalProperties/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err127];
+                        } else {
+                          vErrors.push(err127);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err128 = {
+                      instancePath: instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchLabels',
+                      schemaPath:
+                        '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchLabels/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err128];
+                    } else {
+                      vErrors.push(err128);
+                    }
+                    errors++;
+                  }
+                }
+                if (data53.matchExpressions !== undefined) {
+                  const data56 = data53.matchExpressions;
+                  if (Array.isArray(data56)) {
+                    if (data56.length > 16) {
+                      const err129 = {
+                        instancePath: instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchExpressions',
+                        schemaPath:
+                          '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err129];
+                      } else {
+                        vErrors.push(err129);
+                      }
+                      errors++;
+                    }
+                    const len15 = data56.length;
+                    for (let i17 = 0; i17 < len15; i17++) {
+                      const data57 = data56[i17];
+                      if (data57 && typeof data57 == 'object' && !Array.isArray(data57)) {
+                        if (data57.key === undefined) {
+                          const err130 = {
+                            instancePath:
+                              instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchExpressions/' + i17,
+                            schemaPath:
+                              '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'key' },
+                            message: "must have required property '" + 'key' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err130];
+                          } else {
+                            vErrors.push(err130);
+                          }
+                          errors++;
+                        }
+                        if (data57.operator === undefined) {
+                          const err131 = {
+                            instancePath:
+                              instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchExpressions/' + i17,
+                            schemaPath:
+                              '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'operator' },
+                            message: "must have required property '" + 'operator' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err131];
+                          } else {
+                            vErrors.push(err131);
+                          }
+                          errors++;
+                        }
+                        for (const key13 in data57) {
+                          if (!(key13 === 'key' || key13 === 'operator' || key13 === 'values')) {
+                            const err132 = {
+                              instancePath:
+                                instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchExpressions/' + i17,
+                              schemaPath:
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key13 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err132];
+                            } else {
+                              vErrors.push(err132);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data57.key !== undefined) {
+                          const data58 = data57.key;
+                          if (typeof data58 === 'string') {
+                            if (data58.length > 317) {
+                              const err133 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/exposedServiceSelectors/' +
+                                  i16 +
+                                  '/matchExpressions/' +
+                                  i17 +
+                                  '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err133];
+                              } else {
+                                vErrors.push(err133);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err134 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/exposedServiceSelectors/' +
+                                i16 +
+                                '/matchExpressions/' +
+                                i17 +
+                                '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err134];
+                            } else {
+                              vErrors.push(err134);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data57.operator !== undefined) {
+                          const data59 = data57.operator;
+                          if (typeof data59 !== 'string') {
+                            const err135 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/exposedServiceSelectors/' +
+                                i16 +
+                                '/matchExpressions/' +
+                                i17 +
+                                '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/operator/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err135];
+                            } else {
+                              vErrors.push(err135);
+                            }
+                            errors++;
+                          }
+                          if (
+                            !(data59 === 'In' || data59 === 'NotIn' || data59 === 'Exists' || data59 === 'DoesNotExist')
+                          ) {
+                            const err136 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/exposedServiceSelectors/' +
+                                i16 +
+                                '/matchExpressions/' +
+                                i17 +
+                                '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/operator/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema16.properties.spec.properties.exposedServiceSelectors.items.properties
+                                    .matchExpressions.items.properties.operator.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err136];
+                            } else {
+                              vErrors.push(err136);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data57.values !== undefined) {
+                          const data60 = data57.values;
+                          if (Array.isArray(data60)) {
+                            if (data60.length > 32) {
+                              const err137 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/exposedServiceSelectors/' +
+                                  i16 +
+                                  '/matchExpressions/' +
+                                  i17 +
+                                  '/values',
+                                schemaPath:
+                                  '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/values/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 32 },
+                                message: 'must NOT have more than 32 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err137];
+                              } else {
+                                vErrors.push(err137);
+                              }
+                              errors++;
+                            }
+                            const len16 = data60.length;
+                            for (let i18 = 0; i18 < len16; i18++) {
+                              const data61 = data60[i18];
+                              if (typeof data61 === 'string') {
+                                if (data61.length > 63) {
+                                  const err138 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/exposedServiceSelectors/' +
+                                      i16 +
+                                      '/matchExpressions/' +
+                                      i17 +
+                                      '/values/' +
+                                      i18,
+                                    schemaPath:
+                                      '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/values/items/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 63 },
+                                    message: 'must NOT have more than 63 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err138];
+                                  } else {
+                                    vErrors.push(err138);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err139 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/exposedServiceSelectors/' +
+                                    i16 +
+                                    '/matchExpressions/' +
+                                    i17 +
+                                    '/values/' +
+                                    i18,
+                                  schemaPath:
+                                    '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/values/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err139];
+                                } else {
+                                  vErrors.push(err139);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err140 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/exposedServiceSelectors/' +
+                                i16 +
+                                '/matchExpressions/' +
+                                i17 +
+                                '/values',
+                              schemaPath:
+                                '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/properties/values/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err140];
+                            } else {
+                              vErrors.push(err140);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err141 = {
+                          instancePath:
+                            instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchExpressions/' + i17,
+                          schemaPath:
+                            '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err141];
+                        } else {
+                          vErrors.push(err141);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err142 = {
+                      instancePath: instancePath + '/spec/exposedServiceSelectors/' + i16 + '/matchExpressions',
+                      schemaPath:
+                        '#/properties/spec/properties/exposedServiceSelectors/items/properties/matchExpressions/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err142];
+                    } else {
+                      vErrors.push(err142);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err143 = {
+                  instancePath: instancePath + '/spec/exposedServiceSelectors/' + i16,
+                  schemaPath: '#/properties/spec/properties/exposedServiceSelectors/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err143];
+                } else {
+                  vErrors.push(err143);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err144 = {
+              instancePath: instancePath + '/spec/exposedServiceSelectors',
+              schemaPath: '#/properties/spec/properties/exposedServiceSelectors/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err144];
+            } else {
+              vErrors.push(err144);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServiceSelectors !== undefined) {
+          const data62 = data3.sharedServiceSelectors;
+          if (Array.isArray(data62)) {
+            if (data62.length > 4) {
+              const err145 = {
+                instancePath: instancePath + '/spec/sharedServiceSelectors',
+                schemaPath: '#/properties/spec/properties/sharedServiceSelectors/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 4 },
+                message: 'must NOT have more than 4 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err145];
+              } else {
+                vErrors.push(err145);
+              }
+              errors++;
+            }
+            const len17 = data62.length;
+            for (let i19 = 0; i19 < len17; i19++) {
+              const data63 = data62[i19];
+              if (data63 && typeof data63 == 'object' && !Array.isArray(data63)) {
+                for (const key14 in data63) {
+                  if (!(key14 === 'matchLabels' || key14 === 'matchExpressions')) {
+                    const err146 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i19,
+                      schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/additionalProperties',
+                      keyword: 'additionalProperties',
+                      params: { additionalProperty: key14 },
+                      message: 'must NOT have additional properties',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err146];
+                    } else {
+                      vErrors.push(err146);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.matchLabels !== undefined) {
+                  const data64 = data63.matchLabels;
+                  if (data64 && typeof data64 == 'object' && !Array.isArray(data64)) {
+                    if (Object.keys(data64).length > 32) {
+                      const err147 = {
+                        instancePath: instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchLabels',
+                        schemaPath:
+                          '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchLabels/maxProperties',
+                        keyword: 'maxProperties',
+                        params: { limit: 32 },
+                        message: 'must NOT have more than 32 properties',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err147];
+                      } else {
+                        vErrors.push(err147);
+                      }
+                      errors++;
+                    }
+                    for (const key15 in data64) {
+                      const data65 = data64[key15];
+                      if (typeof data65 === 'string') {
+                        if (data65.length > 63) {
+                          const err148 = {
+                            instancePath:
+                              instancePath +
+                              '/spec/sharedServiceSelectors/' +
+                              i19 +
+                              '/matchLabels/' +
+                              key15.replace(/~/g, '~0').replace(/\//g, '~1'),
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchLabels/additionalProperties/maxLength',
+                            keyword: 'maxLength',
+                            params: { limit: 63 },
+                            message: 'must NOT have more than 63 characters',
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err148];
+                          } else {
+                            vErrors.push(err148);
+                          }
+                          errors++;
+                        }
+                      } else {
+                        const err149 = {
+                          instancePath:
+                            instancePath +
+                            '/spec/sharedServiceSelectors/' +
+                            i19 +
+                            '/matchLabels/' +
+                            key15.replace(/~/g, '~0').replace(/\//g, '~1'),
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchLabels/additionalProperties/type',
+                          keyword: 'type',
+                          params: { type: 'string' },
+                          message: 'must be string',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err149];
+                        } else {
+                          vErrors.push(err149);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err150 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchLabels',
+                      schemaPath:
+                        '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchLabels/type',
+                      keyword: 'type',
+                      params: { type: 'object' },
+                      message: 'must be object',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err150];
+                    } else {
+                      vErrors.push(err150);
+                    }
+                    errors++;
+                  }
+                }
+                if (data63.matchExpressions !== undefined) {
+                  const data66 = data63.matchExpressions;
+                  if (Array.isArray(data66)) {
+                    if (data66.length > 16) {
+                      const err151 = {
+                        instancePath: instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchExpressions',
+                        schemaPath:
+                          '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/maxItems',
+                        keyword: 'maxItems',
+                        params: { limit: 16 },
+                        message: 'must NOT have more than 16 items',
+                      };
+                      if (vErrors === null) {
+                        vErrors = [err151];
+                      } else {
+                        vErrors.push(err151);
+                      }
+                      errors++;
+                    }
+                    const len18 = data66.length;
+                    for (let i20 = 0; i20 < len18; i20++) {
+                      const data67 = data66[i20];
+                      if (data67 && typeof data67 == 'object' && !Array.isArray(data67)) {
+                        if (data67.key === undefined) {
+                          const err152 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchExpressions/' + i20,
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'key' },
+                            message: "must have required property '" + 'key' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err152];
+                          } else {
+                            vErrors.push(err152);
+                          }
+                          errors++;
+                        }
+                        if (data67.operator === undefined) {
+                          const err153 = {
+                            instancePath:
+                              instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchExpressions/' + i20,
+                            schemaPath:
+                              '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/required',
+                            keyword: 'required',
+                            params: { missingProperty: 'operator' },
+                            message: "must have required property '" + 'operator' + "'",
+                          };
+                          if (vErrors === null) {
+                            vErrors = [err153];
+                          } else {
+                            vErrors.push(err153);
+                          }
+                          errors++;
+                        }
+                        for (const key16 in data67) {
+                          if (!(key16 === 'key' || key16 === 'operator' || key16 === 'values')) {
+                            const err154 = {
+                              instancePath:
+                                instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchExpressions/' + i20,
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/additionalProperties',
+                              keyword: 'additionalProperties',
+                              params: { additionalProperty: key16 },
+                              message: 'must NOT have additional properties',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err154];
+                            } else {
+                              vErrors.push(err154);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data67.key !== undefined) {
+                          const data68 = data67.key;
+                          if (typeof data68 === 'string') {
+                            if (data68.length > 317) {
+                              const err155 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i19 +
+                                  '/matchExpressions/' +
+                                  i20 +
+                                  '/key',
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/key/maxLength',
+                                keyword: 'maxLength',
+                                params: { limit: 317 },
+                                message: 'must NOT have more than 317 characters',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err155];
+                              } else {
+                                vErrors.push(err155);
+                              }
+                              errors++;
+                            }
+                          } else {
+                            const err156 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i19 +
+                                '/matchExpressions/' +
+                                i20 +
+                                '/key',
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/key/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err156];
+                            } else {
+                              vErrors.push(err156);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data67.operator !== undefined) {
+                          const data69 = data67.operator;
+                          if (typeof data69 !== 'string') {
+                            const err157 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i19 +
+                                '/matchExpressions/' +
+                                i20 +
+                                '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/operator/type',
+                              keyword: 'type',
+                              params: { type: 'string' },
+                              message: 'must be string',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err157];
+                            } else {
+                              vErrors.push(err157);
+                            }
+                            errors++;
+                          }
+                          if (
+                            !(data69 === 'In' || data69 === 'NotIn' || data69 === 'Exists' || data69 === 'DoesNotExist')
+                          ) {
+                            const err158 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i19 +
+                                '/matchExpressions/' +
+                                i20 +
+                                '/operator',
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/operator/enum',
+                              keyword: 'enum',
+                              params: {
+                                allowedValues:
+                                  schema16.properties.spec.properties.sharedServiceSelectors.items.properties
+                                    .matchExpressions.items.properties.operator.enum,
+                              },
+                              message: 'must be equal to one of the allowed values',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err158];
+                            } else {
+                              vErrors.push(err158);
+                            }
+                            errors++;
+                          }
+                        }
+                        if (data67.values !== undefined) {
+                          const data70 = data67.values;
+                          if (Array.isArray(data70)) {
+                            if (data70.length > 32) {
+                              const err159 = {
+                                instancePath:
+                                  instancePath +
+                                  '/spec/sharedServiceSelectors/' +
+                                  i19 +
+                                  '/matchExpressions/' +
+                                  i20 +
+                                  '/values',
+                                schemaPath:
+                                  '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/values/maxItems',
+                                keyword: 'maxItems',
+                                params: { limit: 32 },
+                                message: 'must NOT have more than 32 items',
+                              };
+                              if (vErrors === null) {
+                                vErrors = [err159];
+                              } else {
+                                vErrors.push(err159);
+                              }
+                              errors++;
+                            }
+                            const len19 = data70.length;
+                            for (let i21 = 0; i21 < len19; i21++) {
+                              const data71 = data70[i21];
+                              if (typeof data71 === 'string') {
+                                if (data71.length > 63) {
+                                  const err160 = {
+                                    instancePath:
+                                      instancePath +
+                                      '/spec/sharedServiceSelectors/' +
+                                      i19 +
+                                      '/matchExpressions/' +
+                                      i20 +
+                                      '/values/' +
+                                      i21,
+                                    schemaPath:
+                                      '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/values/items/maxLength',
+                                    keyword: 'maxLength',
+                                    params: { limit: 63 },
+                                    message: 'must NOT have more than 63 characters',
+                                  };
+                                  if (vErrors === null) {
+                                    vErrors = [err160];
+                                  } else {
+                                    vErrors.push(err160);
+                                  }
+                                  errors++;
+                                }
+                              } else {
+                                const err161 = {
+                                  instancePath:
+                                    instancePath +
+                                    '/spec/sharedServiceSelectors/' +
+                                    i19 +
+                                    '/matchExpressions/' +
+                                    i20 +
+                                    '/values/' +
+                                    i21,
+                                  schemaPath:
+                                    '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/values/items/type',
+                                  keyword: 'type',
+                                  params: { type: 'string' },
+                                  message: 'must be string',
+                                };
+                                if (vErrors === null) {
+                                  vErrors = [err161];
+                                } else {
+                                  vErrors.push(err161);
+                                }
+                                errors++;
+                              }
+                            }
+                          } else {
+                            const err162 = {
+                              instancePath:
+                                instancePath +
+                                '/spec/sharedServiceSelectors/' +
+                                i19 +
+                                '/matchExpressions/' +
+                                i20 +
+                                '/values',
+                              schemaPath:
+                                '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/properties/values/type',
+                              keyword: 'type',
+                              params: { type: 'array' },
+                              message: 'must be array',
+                            };
+                            if (vErrors === null) {
+                              vErrors = [err162];
+                            } else {
+                              vErrors.push(err162);
+                            }
+                            errors++;
+                          }
+                        }
+                      } else {
+                        const err163 = {
+                          instancePath:
+                            instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchExpressions/' + i20,
+                          schemaPath:
+                            '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/items/type',
+                          keyword: 'type',
+                          params: { type: 'object' },
+                          message: 'must be object',
+                        };
+                        if (vErrors === null) {
+                          vErrors = [err163];
+                        } else {
+                          vErrors.push(err163);
+                        }
+                        errors++;
+                      }
+                    }
+                  } else {
+                    const err164 = {
+                      instancePath: instancePath + '/spec/sharedServiceSelectors/' + i19 + '/matchExpressions',
+                      schemaPath:
+                        '#/properties/spec/properties/sharedServiceSelectors/items/properties/matchExpressions/type',
+                      keyword: 'type',
+                      params: { type: 'array' },
+                      message: 'must be array',
+                    };
+                    if (vErrors === null) {
+                      vErrors = [err164];
+                    } else {
+                      vErrors.push(err164);
+                    }
+                    errors++;
+                  }
+                }
+              } else {
+                const err165 = {
+                  instancePath: instancePath + '/spec/sharedServiceSelectors/' + i19,
+                  schemaPath: '#/properties/spec/properties/sharedServiceSelectors/items/type',
+                  keyword: 'type',
+                  params: { type: 'object' },
+                  message: 'must be object',
+                };
+                if (vErrors === null) {
+                  vErrors = [err165];
+                } else {
+                  vErrors.push(err165);
+                }
+                errors++;
+              }
+            }
+          } else {
+            const err166 = {
+              instancePath: instancePath + '/spec/sharedServiceSelectors',
+              schemaPath: '#/properties/spec/properties/sharedServiceSelectors/type',
+              keyword: 'type',
+              params: { type: 'array' },
+              message: 'must be array',
+            };
+            if (vErrors === null) {
+              vErrors = [err166];
+            } else {
+              vErrors.push(err166);
+            }
+            errors++;
+          }
+        }
+        if (data3.sharedServices !== undefined) {
+          const data72 = data3.sharedServices;
+          if (Array.isArray(data72)) {
+            if (data72.length > 16) {
+              const err167 = {
+                instancePath: instancePath + '/spec/sharedServices',
+                schemaPath: '#/properties/spec/properties/sharedServices/maxItems',
+                keyword: 'maxItems',
+                params: { limit: 16 },
+                message: 'must NOT have more than 16 items',
+              };
+              if (vErrors === null) {
+                vErrors = [err167];
+              } else {
+                vErrors.push(err167);
+              }
+              errors++;
+            }
+            const len20 = data72.length;
+            for (let i22 = 0; i22 < len20; i22++) {
+              const data73 = data72[i22];
+              if (typeof data73 === 'string') {
+                if (data73.length > 63) {
+                  const err168 = {
+                    instancePath: instancePath + '/spec/sharedServices/' + i22,
                     schemaPath: '#/properties/spec/properties/sharedServices/items/maxLength',
                     keyword: 'maxLength',
                     params: { limit: 63 },
                     message: 'must NOT have more than 63 characters',
                   };
                   if (vErrors === null) {
-                    vErrors = [err124];
+                    vErrors = [err168];
                   } else {
-                    vErrors.push(err124);
+                    vErrors.push(err168);
                   }
                   errors++;
                 }
               } else {
-                const err125 = {
-                  instancePath: instancePath + '/spec/sharedServices/' + i16,
+                const err169 = {
+                  instancePath: instancePath + '/spec/sharedServices/' + i22,
                   schemaPath: '#/properties/spec/properties/sharedServices/items/type',
                   keyword: 'type',
                   params: { type: 'string' },
                   message: 'must be string',
                 };
                 if (vErrors === null) {
-                  vErrors = [err125];
+                  vErrors = [err169];
                 } else {
-                  vErrors.push(err125);
+                  vErrors.push(err169);
                 }
                 errors++;
               }
             }
-            let i17 = data52.length;
+            let i23 = data72.length;
             let j2;
-            if (i17 > 1) {
+            if (i23 > 1) {
               const indices2 = {};
-              for (; i17--; ) {
-                const item2 = data52[i17];
+              for (; i23--; ) {
+                const item2 = data72[i23];
                 if (typeof item2 !== 'string') {
                   continue;
                 }
                 if (typeof indices2[item2] == 'number') {
                   j2 = indices2[item2];
-                  const err126 = {
+                  const err170 = {
                     instancePath: instancePath + '/spec/sharedServices',
                     schemaPath: '#/properties/spec/properties/sharedServices/uniqueItems',
                     keyword: 'uniqueItems',
-                    params: { i: i17, j: j2 },
-                    message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i17 + ' are identical)',
+                    params: { i: i23, j: j2 },
+                    message: 'must NOT have duplicate items (items ## ' + j2 + ' and ' + i23 + ' are identical)',
                   };
                   if (vErrors === null) {
-                    vErrors = [err126];
+                    vErrors = [err170];
                   } else {
-                    vErrors.push(err126);
+                    vErrors.push(err170);
                   }
                   errors++;
                   break;
                 }
-                indices2[item2] = i17;
+                indices2[item2] = i23;
               }
             }
           } else {
-            const err127 = {
+            const err171 = {
               instancePath: instancePath + '/spec/sharedServices',
               schemaPath: '#/properties/spec/properties/sharedServices/type',
               keyword: 'type',
@@ -20695,15 +24264,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
               message: 'must be array',
             };
             if (vErrors === null) {
-              vErrors = [err127];
+              vErrors = [err171];
             } else {
-              vErrors.push(err127);
+              vErrors.push(err171);
             }
             errors++;
           }
         }
       } else {
-        const err128 = {
+        const err172 = {
           instancePath: instancePath + '/spec',
           schemaPath: '#/properties/spec/type',
           keyword: 'type',
@@ -20711,17 +24280,17 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err128];
+          vErrors = [err172];
         } else {
-          vErrors.push(err128);
+          vErrors.push(err172);
         }
         errors++;
       }
     }
     if (data.status !== undefined) {
-      const data54 = data.status;
-      if (!(data54 && typeof data54 == 'object' && !Array.isArray(data54))) {
-        const err129 = {
+      const data74 = data.status;
+      if (!(data74 && typeof data74 == 'object' && !Array.isArray(data74))) {
+        const err173 = {
           instancePath: instancePath + '/status',
           schemaPath: '#/properties/status/type',
           keyword: 'type',
@@ -20729,15 +24298,15 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
           message: 'must be object',
         };
         if (vErrors === null) {
-          vErrors = [err129];
+          vErrors = [err173];
         } else {
-          vErrors.push(err129);
+          vErrors.push(err173);
         }
         errors++;
       }
     }
   } else {
-    const err130 = {
+    const err174 = {
       instancePath,
       schemaPath: '#/type',
       keyword: 'type',
@@ -20745,9 +24314,9 @@ function validate15(data, { instancePath = '', parentData, parentDataProperty, r
       message: 'must be object',
     };
     if (vErrors === null) {
-      vErrors = [err130];
+      vErrors = [err174];
     } else {
-      vErrors.push(err130);
+      vErrors.push(err174);
     }
     errors++;
   }

@@ -6,6 +6,8 @@ import { firstNames } from '../../model/verdict.ts';
 import { openingsOfService, privateRangesOfPod } from '../../preview/through-nodes.ts';
 import type { World } from '../../store/store.ts';
 import { isOnGateway } from '../../topology/services/answer-paths.ts';
+import { whySkipped } from '../../topology/services/offered-services.ts';
+import { nodesServing } from '../../topology/services/offers-in-status.ts';
 import { isReachedByNodes, vpcsOfService } from '../../topology/services/service-vpcs.ts';
 import { splitId } from '../causes.ts';
 import type { FeatureView } from '../feature-view.ts';
@@ -32,7 +34,11 @@ function podNote(world: World<Inputs>, key: string): string | undefined {
 
 function serviceNote(world: World<Inputs>, key: string): string | undefined {
   const openings = openingsOfService(world, key);
+  if (nodesServing(world, key)?.length === 0)
+    return 'The NodePorts do not answer, because exposedNodeSelector of the Vpc selects no node. The network admin must label a node.';
   if (openings.length > 0) return `The Service is reached ${firstNames(openings)}.`;
+  const skipped = whySkipped(world, key);
+  if (skipped !== undefined) return skipped;
   const service = world.get('Service', key);
   // A user who may not read the Vpc can't know whether it exposes the Service.
   const isKnown = world.derive(vpcsOfService, key).some((vpc) => world.get('Vpc', vpc));

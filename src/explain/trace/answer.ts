@@ -20,7 +20,7 @@ import type { OvnTrace, Step } from './ovn-trace.ts';
 import type { Packet } from './packet.ts';
 import { aclsBehind, type Rows } from './rows.ts';
 import { type Decider, type Ending, onPort, podOfPort, type Story, trafficOf } from './story.ts';
-import { closedByNode, sharedPacket } from './through-nodes.ts';
+import { closedByNode, namedBackends, sharedPacket } from './through-nodes.ts';
 
 /** The answer to a question about a packet. */
 export type PacketAnswer = Required<Pick<InspectionStatus, 'answer' | 'verdict' | 'decidedBy' | 'hops'>>;
@@ -298,7 +298,10 @@ function hopsOf(story: Story): PacketAnswer['hops'] {
     if (backends[0])
       hops.push({
         ...place,
-        does: `${names.end(packet.to)} sends it to one of ${backends[0].replaceAll(',', ', ')}`.slice(0, 1024),
+        does: `${names.end(packet.to)} sends it to one of ${namedBackends(story, backends[0].split(',')).join(', ')}`.slice(
+          0,
+          1024,
+        ),
       });
     for (const { owner, action } of /_acl/.test(step.stage) ? aclsBehind(rows, step) : []) {
       const [kind = '', ...key] = owner.split('/');

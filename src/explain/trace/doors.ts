@@ -19,7 +19,7 @@ import type { World } from '../../store/store.ts';
 import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { attachedVpcs } from '../../topology/addressing/join-network.ts';
 import { gatewayServing } from '../../topology/services/gateway-services.ts';
-import { exposingVpc } from '../../topology/services/offers-in-status.ts';
+import { exposingVpc, nodesServing } from '../../topology/services/offers-in-status.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { attachedVpcOf, type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
 import { behindNodePort, type End, joinAddresses, podAt, sameFamily } from './ends.ts';
@@ -32,7 +32,7 @@ export interface Passage {
   readonly node: string;
   /** The packet that it sends into OVN, or why it sends none. */
   readonly outcome: Packet | Ending;
-  /** Present if it has no endpoint for `Local`, so that load balancers send it nothing. */
+  /** Present if it has no endpoint for `Local` or does not serve the Service, so that load balancers send it nothing. */
   readonly isIdle?: true;
 }
 
@@ -92,7 +92,9 @@ export function doorQuestion(
   if (!hasFeature(world, 'serviceProxy')) return undefined;
   const asked = entered ?? client.key;
   const others =
-    route && client.kind === 'Outside' ? [...route.local.map(({ node }) => node), ...world.all('Node')] : [];
+    route && client.kind === 'Outside'
+      ? [...(nodesServing(world, owner.key) ?? []), ...route.local.map(({ node }) => node), ...world.all('Node')]
+      : [];
   const nodes = [...new Set([asked, ...others])].flatMap((node) =>
     node && !world.derive(isForeign, node) ? node : [],
   );
@@ -189,6 +191,11 @@ function passageAt(asking: Asking, node: string): Passage {
       'Dropped',
       'a ClusterIP is for clients in the cluster, unless your network routes it to a node. Use the type NodePort or LoadBalancer',
     );
+  if (service && nodesServing(world, key)?.includes(node) === false) {
+    const cause = 'exposedNodeSelector of its Vpc does not select this node';
+    if (!isOwn || door.address === undefined) return { ...ending('Dropped', cause), isIdle: true };
+    return { node, outcome: { verdict: 'Left', text: `Another node must serve it, because ${cause}.`, by: [] } };
+  }
   const forward = forwardAt(asking, node);
   // A node needs no rule for a ClusterIP whose endpoint OVN chooses.
   const byOvn: Way | undefined = door.route?.cluster.length

@@ -21,10 +21,11 @@ export interface NodePrefixes {
   readonly asked: readonly string[];
 }
 
-/** The search for a better node that announces an entry in one family, for any BGPPeer. */
-const entryRelief: Derivation<AgentInputs, Relief, [node: string, entry: string, family: Family]> = {
+/** The search for a better node that announces an entry in one family, for any BGPPeer. `among` has the names of the eligible nodes, or is empty for all. */
+const entryRelief: Derivation<AgentInputs, Relief, [node: string, entry: string, family: Family, among: string]> = {
   name: 'bgpEntryRelief',
-  compute(world, node, id, family) {
+  compute(world, node, id, family, among) {
+    const eligible = among === '' ? undefined : new Set(among.split(' '));
     const peers = world
       .all('BGPPeer')
       .filter((name) => world.derive(entriesInForce, name).some((entry) => entry.id === id));
@@ -32,7 +33,10 @@ const entryRelief: Derivation<AgentInputs, Relief, [node: string, entry: string,
       peers.includes(session.peer) && (session.announced ?? 0) > 0 && carriesFamily(world, session, family);
     return reliefOf(world, node, {
       duty: { isBalanced: true },
-      candidates: () => [...new Set(peers.flatMap((name) => world.derive(nodesOfPeer, name)))],
+      candidates: () =>
+        [...new Set(peers.flatMap((name) => world.derive(nodesOfPeer, name)))].filter(
+          (name) => eligible?.has(name) ?? true,
+        ),
       hasTakenOver: ({ bgp }) => bgp?.sessions.some(announces) === true,
     });
   },
@@ -58,9 +62,10 @@ export const nodePrefixes: Derivation<AgentInputs, NodePrefixes> = {
       for (const offer of offersOf(world, entry)) {
         if (offer.leaving?.includes(node)) leaving.add(offer.prefix);
         if (offer.nodes && !offer.nodes.includes(node)) continue;
-        const relief = offer.nodes
-          ? world.derive(healthCheckRelief, node, 'Local')
-          : world.derive(entryRelief, node, entry.id, offer.network.family);
+        const relief =
+          offer.nodes && !offer.isBalanced
+            ? world.derive(healthCheckRelief, node, 'Local')
+            : world.derive(entryRelief, node, entry.id, offer.network.family, offer.nodes?.join(' ') ?? '');
         reliefs.add(relief);
         if (isDrained && isAnnouncedBy(world, relief, offer.prefix)) continue;
         const isOnlyWay = offer.nodes?.length === 1;

@@ -43,7 +43,8 @@ function targetsOf(world: World<AgentInputs>, vpc: string, address: string): rea
   if (world.derive(hasNodePorts, vpc)) return [address];
   const link = world.get('Vpc', vpc)?.link;
   if (link === undefined) return [];
-  return [...world.derive(relaysOf, vpc, 'exposedServices').values()]
+  return world
+    .derive(relaysOf, vpc, 'exposedServices')
     .filter((relay) => relay.address === address)
     .map(({ family, relayPort }) => hostPort(cableOf(link).link[family], relayPort));
 }

@@ -17,14 +17,14 @@ import { type Family, parseAddress } from '../../net/address.ts';
 import { clientAliasRanges, linkEnds } from '../../net/internal-ranges.ts';
 import { macOf } from '../../net/mac.ts';
 import type { World } from '../../store/store.ts';
-import { serviceLinkCidrs, serviceLinkRouter } from '../../topology/addressing/service-links.ts';
+import { serviceLinkCidrs, serviceLinkRouter, sharingVpcs } from '../../topology/addressing/service-links.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { connectionLimitOf } from '../../topology/egress/open-destinations.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { withNeededForwarding } from '../host/forwarding.ts';
 import { cablesOf } from '../host/link-names.ts';
 import { guardTableOf } from './guard-table.ts';
-import { insideDevices, linksTableOf, serviceTableOf, vpcTableOf } from './link-tables.ts';
+import { insideDevices, linksTableOf, missingLinksTableOf, serviceTableOf, vpcTableOf } from './link-tables.ts';
 import {
   type CableEnd,
   gatewayLinks,
@@ -41,10 +41,13 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
   const links = world.derive(nodeLinks, node);
   const services = world.derive(serviceLinks, node);
   const gateways = world.derive(gatewayLinks, node);
-  if (links.length + services.length + gateways.length === 0) return new Map();
-  const isUserspace = world.get('Host', local)?.datapath === 'Userspace';
   const attachments = world.get('NodeNetwork', node)?.attachments ?? [];
   const device = attachments.find(({ vpc }) => vpc === defaultName)?.interface;
+  const isSharing = device !== undefined && world.derive(sharingVpcs, '').length > 0;
+  // No Vpc has a dot in its name.
+  const missing = isSharing ? [['.missing', [missingLinksTableOf(device, cablesOf(world))]] as const] : [];
+  if (links.length + services.length + gateways.length === 0) return new Map(missing);
+  const isUserspace = world.get('Host', local)?.datapath === 'Userspace';
   const clients = services.flatMap((each) => each.shared).flatMap((each) => each.clients);
   const shared = linksTableOf(
     services.flatMap(({ offered }) => offered),
@@ -71,7 +74,8 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
         guarded.has(each) ? [...objects, guard] : objects,
       ),
     ] as const;
-  return new Map([
+  return new Map<string, readonly KernelObject[]>([
+    ...missing,
     ...links.map((each) => entry(each.vpc, each, nodeLinkObjects(each, isUserspace, shared))),
     ...services.map((each) => entry(serviceLinkName(each.vpc), each, serviceLinkObjects(each, isUserspace, shared))),
     ...gateways.map((each) => {

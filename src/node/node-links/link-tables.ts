@@ -3,13 +3,14 @@
 import { unmark } from '../../kernel/hidden-mark.ts';
 import { chain, ipOf, set, cables as usualCables } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
+import type { Relay } from '../../model/relays.ts';
 import { type Family, familyOf, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
-import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
+import { clientAliasRanges, internalRanges, sharedRelayAddresses } from '../../net/internal-ranges.ts';
 import { firstProbeSourcePort } from '../../topology/addressing/service-links.ts';
+import type { SharedClient } from '../../topology/addressing/shared-clients.ts';
 import { closedUdpPorts } from '../../topology/egress/open-destinations.ts';
-import { type Relay, type RelayedList, relayPortRanges } from '../../topology/services/relay-ports.ts';
-import type { SharedClient } from '../../topology/services/shared-services.ts';
+import { type RelayedList, relayPortRanges } from '../../topology/services/relay-ports.ts';
 import { balancingRules } from './link-endpoints.ts';
 import type { LinkEgress, LinkedPort, NodeLink, ServiceLink } from './node-links.ts';
 
@@ -100,6 +101,12 @@ function relayRules(relays: readonly Relay[], family: Family, sources: string): 
   });
 }
 
+/** Passes all relay ports of shared Services on to OVN, so that the table need not change with the endpoints. */
+function ruleIntoOvn(family: Family, sources: string): string {
+  const ip = ipOf(family);
+  return `iifname "${insideDevices.node}" ${ip} saddr ${sources} ${toRelay('sharedServices', family)} dnat ${ip} to ${sharedRelayAddresses[family]}`;
+}
+
 /** In the namespace of a service link, the node may open connections to the offered, probed and relay ports. The Vpc may only answer. */
 export function serviceTableOf({ offered, probes, exposed, shared, cable }: ServiceLink): Table {
   const { vpc, node } = insideDevices;
@@ -107,7 +114,9 @@ export function serviceTableOf({ offered, probes, exposed, shared, cable }: Serv
     ...relayRules(exposed, family, cable.node[family]),
     ...shared.flatMap(({ relays, clients }) => {
       const aliases = clients.filter((client) => client.family === family).map(({ alias }) => alias);
-      return aliases.length === 0 ? [] : relayRules(relays, family, set([...new Set(aliases)]));
+      if (aliases.length === 0) return [];
+      const sources = set([...new Set(aliases)]);
+      return relays ? relayRules(relays, family, sources) : [ruleIntoOvn(family, sources)];
     }),
   ]);
   return table('vpc', [
@@ -162,9 +171,26 @@ const commonChains = (exceptions: readonly string[]): readonly string[] => [
   ...chain('postrouting', 'type nat hook postrouting priority srcnat; policy accept;', [...exceptions, 'masquerade']),
 ];
 
+const toRelay = (field: RelayedList, family: Family): string =>
+  `${ipOf(family)} daddr ${internalRanges.nodeCables[family]} ${withPorts} th dport ${portRange(field)}`;
+
+/** OVN sends every pod of the default Vpc to the relay ports of a shared Service. A node without that link would use its default route. */
+export const missingLinksTableOf = (device: string, cables: string): Table =>
+  table(
+    'subnetes-missing-links',
+    chain(
+      'forward',
+      'type filter hook forward priority filter; policy accept;',
+      families.map(
+        (family) =>
+          `iifname "${device}" oifname != ${cables} ${toRelay('sharedServices', family)} ct direction original drop`,
+      ),
+    ),
+  );
+
 /** Matches packets that the node sends to a relay port of any link. */
 const intoRelay = (field: RelayedList, family: Family, cables = usualCables): string =>
-  `oifname ${cables} ${ipOf(family)} daddr ${internalRanges.nodeCables[family]} ${withPorts} th dport ${portRange(field)}`;
+  `oifname ${cables} ${toRelay(field, family)}`;
 
 /** The pods of this node that may use shared Services, and the node's interface into their Vpc. */
 export interface LocalClients {
@@ -172,7 +198,7 @@ export interface LocalClients {
   readonly clients: readonly SharedClient[];
 }
 
-/** The rules that let these pods into the links, and that give them their aliases. Each link checks the alias for each Service. */
+/** The rules that let these pods into the links, and that give them their aliases. Each link admits only the aliases of its own clients. */
 function clientRules({
   device,
   clients,

@@ -13,8 +13,9 @@ import { linkDevicePrefixes } from '../../kernel/marks.ts';
 import { ipMigratingTo, ipOfPod, nodesOfIP } from '../../model/addressing/pod-ip.ts';
 import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
-import { gatewayLinkPortName, linkPortName, serviceLinkPortName } from '../../model/port-names.ts';
+import { gatewayLinkPortName, linkPortName, serviceLinkName, serviceLinkPortName } from '../../model/port-names.ts';
 import { compare } from '../../model/precedence.ts';
+import type { Relay } from '../../model/relays.ts';
 import { hasFeature } from '../../model/role.ts';
 import { formatCidr, isInRanges, outermost, parseCidrs, type Range } from '../../net/cidr.ts';
 import { cableOf, nodeGatewayAddresses } from '../../net/link-addresses.ts';
@@ -23,11 +24,14 @@ import { nothing, type Translation } from '../../reconcile/output.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf, hasNodePorts } from '../../topology/addressing/join-network.ts';
 import {
+  exposesOn,
   hasServiceLink,
   type LinkEnd,
+  nodesOnLink,
   serviceLinkEnd,
   storedNodeNumber,
 } from '../../topology/addressing/service-links.ts';
+import { listedClients, type SharedClient } from '../../topology/addressing/shared-clients.ts';
 import { fallbackMtu, subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { nodeLinkNumber } from '../../topology/claims/node-link-numbers.ts';
 import { exposesServices, subnetsLeavingByLink } from '../../topology/egress/egress.ts';
@@ -37,9 +41,9 @@ import { domainNames } from '../../topology/names/learned-addresses.ts';
 import { keepsClientAddresses } from '../../topology/services/answer-paths.ts';
 import { dnsService, isAroundDns } from '../../topology/services/dns-service.ts';
 import { offeredBy, offeringVpcs } from '../../topology/services/offers-in-status.ts';
-import { type Relay, type RelayedList, relaysOf } from '../../topology/services/relay-ports.ts';
+import { type RelayedList, relaysOf } from '../../topology/services/relay-ports.ts';
 import { attachedVpcOf, endpointsOfService, isForwarded } from '../../topology/services/services.ts';
-import { clientsOfService, type SharedClient } from '../../topology/services/shared-services.ts';
+import { clientsOfService } from '../../topology/services/shared-services.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { cablePrefixOf } from '../host/link-names.ts';
 import { interfaceKeys } from '../ownership.ts';
@@ -85,9 +89,10 @@ export interface ServiceLink extends Wiring {
   readonly shared: readonly SharedRelays[];
 }
 
-/** The endpoints of one shared Service, and its clients on this node. */
+/** Clients of shared Services on this node. */
 export interface SharedRelays {
-  readonly relays: readonly Relay[];
+  /** The endpoints that they may use; absent if OVN checks and translates all relay ports. */
+  readonly relays?: readonly Relay[];
   readonly clients: readonly SharedClient[];
 }
 
@@ -176,7 +181,7 @@ const nodeLink: Derivation<AgentInputs, NodeLink | undefined, [node: string, vpc
       probes,
       ...(leaving.length > 0 && { egress: egressFrom(world, vpc, networksOf(world, leaving)) }),
       ...(exposesServices(world, vpc) && {
-        exposed: relaysInEffect(world, vpc, 'exposedServices').filter((relay) =>
+        exposed: exposedOnNode(world, node, vpc).filter((relay) =>
           keepsClientAddresses(world, node, relay.service, relay),
         ),
       }),
@@ -200,13 +205,25 @@ function relaysInEffect(world: World<AgentInputs>, vpc: string, field: RelayedLi
   const services = offeredBy(world, vpc, field);
   if (services.length === 0) return [];
   const networks = parseCidrs(networksOf(world, subnetsInForce(world, vpc)));
-  return [...world.derive(relaysOf, vpc, field).values()].filter(
-    ({ service, address }) => services.includes(service) && isInRanges(networks, address),
-  );
+  return world
+    .derive(relaysOf, vpc, field)
+    .filter(
+      ({ service, address }) =>
+        services.includes(service) &&
+        (isInRanges(networks, address) ||
+          (field === 'exposedServices' && world.get('Service', service)?.clusterIPs.includes(address))),
+    );
 }
 
-/** The shared Services of a Vpc that have clients on this node. */
+const exposedOnNode = (world: World<AgentInputs>, node: string, vpc: string): readonly Relay[] =>
+  exposesOn(world, vpc, node) ? relaysInEffect(world, vpc, 'exposedServices') : [];
+
+/** The clients of a Vpc's shared Services on this node. The link translates relay ports itself only if the controller is older, or has not seen the spec. */
 function sharedOnNode(world: World<AgentInputs>, node: string, vpc: string): readonly SharedRelays[] {
+  if (world.get('Vpc', vpc)?.forwardsSharedServices) {
+    const clients = listedClients(world, vpc).filter((client) => client.node === node);
+    return clients.length === 0 ? [] : [{ clients }];
+  }
   return offeredBy(world, vpc, 'sharedServices').flatMap((service) => {
     const clients = world.derive(clientsOfService, vpc, service).filter((client) => client.node === node);
     if (clients.length === 0) return [];
@@ -235,11 +252,11 @@ export const gatewayLinks: Derivation<AgentInputs, readonly GatewayLink[]> = {
   compute: (world, node) => world.all('Vpc').flatMap((vpc) => world.derive(gatewayLinksOfVpc, node, vpc)),
 };
 
-/** The service link of a Vpc on this node, which every node has; `undefined` until the controller has stored its numbers. */
+/** The service link of a Vpc on this node; `undefined` if the node needs none, and until the controller has stored its numbers. */
 const serviceLink: Derivation<AgentInputs, ServiceLink | undefined, [node: string, vpc: string]> = {
   name: 'serviceLink',
   compute(world, node, vpc) {
-    if (!world.derive(hasServiceLink, vpc)) return undefined;
+    if (!world.derive(hasServiceLink, vpc) || nodesOnLink(world, vpc)?.includes(node) === false) return undefined;
     const number = world.get('Vpc', vpc)?.serviceLink;
     const own = world.derive(storedNodeNumber, node);
     if (number === undefined || own === undefined) return undefined;
@@ -251,7 +268,7 @@ const serviceLink: Derivation<AgentInputs, ServiceLink | undefined, [node: strin
       probes,
       end: serviceLinkEnd(own),
       offered: portsOf(world, services),
-      exposed: relaysInEffect(world, vpc, 'exposedServices'),
+      exposed: exposedOnNode(world, node, vpc),
       shared: sharedOnNode(world, node, vpc),
     };
   },
@@ -323,6 +340,13 @@ export const serviceLinks: Derivation<AgentInputs, readonly ServiceLink[]> = {
   name: 'serviceLinks',
   compute: (world, node) => world.all('Vpc').flatMap((vpc) => world.derive(serviceLink, node, vpc) ?? []),
 };
+
+/** The names of the service links through which a pod, by `namespace/name`, reaches shared Services. */
+export const linksOfClient = (world: World<AgentInputs>, node: string, pod: string): readonly string[] =>
+  world
+    .derive(serviceLinks, node)
+    .filter(({ shared }) => shared.some(({ clients }) => clients.some((client) => client.pod === pod)))
+    .map(({ vpc }) => serviceLinkName(vpc));
 
 /** The ports of all links of a Vpc in this node's Open vSwitch. */
 export function translateLink(world: World<AgentInputs>, vpc: string): Translation {

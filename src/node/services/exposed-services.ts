@@ -12,12 +12,13 @@ import { type Cidr, formatCidr, outermost, parseCidrs } from '../../net/cidr.ts'
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
-import { serviceLinkRanges } from '../../topology/addressing/service-links.ts';
+import { exposesOn, serviceLinkRanges } from '../../topology/addressing/service-links.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
 import { divertedClients, isOnGateway, keepsClientAddresses } from '../../topology/services/answer-paths.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
-import { relaysOf, throughRelays } from '../../topology/services/relay-ports.ts';
+import { currentRelays, throughRelays } from '../../topology/services/relay-ports.ts';
 import { nearest, type ServiceRoute } from '../../topology/services/services.ts';
+import { asExposed } from './relayed-routes.ts';
 import { affinityOf, canonical, type Forward, hidden, orDropped, targets } from './ways.ts';
 
 /** The ranges that mean something else inside a Vpc. A client from one of them gets SNAT, or it would pass as a pod and get no answer. */
@@ -49,9 +50,11 @@ export function exposedForwards(
 ): readonly Forward[] {
   const { family, protocol, port, nodePort } = route;
   const common = { family, protocol, ...waysOf(world, node, vpc, service, route) };
-  const balanced = isOnGateway(world, service)
-    ? []
-    : outerAddressesAt(world, service, route).filter((address) => service.ingressIPs.includes(address));
+  // A node that does not serve a load balancer address leaves it to the network, which leads to a node that does.
+  const balanced =
+    isOnGateway(world, service) || !exposesOn(world, vpc, node)
+      ? []
+      : outerAddressesAt(world, service, route).filter((address) => service.ingressIPs.includes(address));
   return [
     ...canonical(balanced, family).map((address) => ({ ...common, address, port })),
     ...(nodePort === undefined
@@ -68,11 +71,12 @@ function waysOf(
   route: ServiceRoute,
 ): Pick<Forward, 'inside' | 'outside'> {
   const { link, serviceLink, spec = {} } = world.get('Vpc', vpc) ?? {};
-  if (link === undefined || serviceLink === undefined) return { inside: 'drop', outside: 'drop' };
+  if (link === undefined || serviceLink === undefined || !exposesOn(world, vpc, node))
+    return { inside: 'drop', outside: 'drop' };
   const key = keyOf(service.meta);
   const affine = affinityOf(service, route);
-  const relays = world.derive(relaysOf, vpc, 'exposedServices');
-  const onThisNode = { ...route, local: route.local.filter((backend) => backend.node === node) };
+  const relays = world.derive(currentRelays, vpc, 'exposedServices');
+  const onThisNode = { ...asExposed(service, route), local: route.local.filter((backend) => backend.node === node) };
   const { cluster, local } = throughRelays(relays, key, onThisNode, serviceLink);
   const inside = orDropped(hidden(targets(nearest(world, node, cluster)), affine));
   if (!service.externalLocal) return { inside, outside: inside };

@@ -1,9 +1,9 @@
 /** Outside of a private Vpc, the tracked connections to its Services name relay ports instead of endpoints. */
 import type { Inputs } from '../../model/facts.ts';
+import { familyOf } from '../../net/address.ts';
 import type { World } from '../../store/store.ts';
-import { sharingVpcs } from '../../topology/addressing/service-links.ts';
-import { exposingVpc, offeredBy } from '../../topology/services/offers-in-status.ts';
-import { relaysOf, throughRelays } from '../../topology/services/relay-ports.ts';
+import { exposingVpc, relayingVpc } from '../../topology/services/offers-in-status.ts';
+import { currentRelays, isRelayedToClusterIP, throughRelays } from '../../topology/services/relay-ports.ts';
 import { type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
 
 /** The default Vpc reaches the endpoints of a shared Service at their relay ports. */
@@ -12,11 +12,17 @@ export function sharedRoutes(
   key: string,
   routes: readonly ServiceRoute[],
 ): readonly ServiceRoute[] {
-  return world.derive(sharingVpcs, '').flatMap((vpc) => {
-    const link = world.get('Vpc', vpc)?.serviceLink;
-    if (link === undefined || !offeredBy(world, vpc, 'sharedServices').includes(key)) return [];
-    return routes.map((route) => throughRelays(world.derive(relaysOf, vpc, 'sharedServices'), key, route, link));
-  });
+  const vpc = relayingVpc(world, key, 'sharedServices');
+  const link = vpc === undefined ? undefined : world.get('Vpc', vpc)?.serviceLink;
+  if (vpc === undefined || link === undefined) return [];
+  return routes.map((route) => throughRelays(world.derive(currentRelays, vpc, 'sharedServices'), key, route, link));
+}
+
+/** A port of an exposed Service, with the ClusterIP in place of the endpoints if OVN chooses among them. */
+export function asExposed(service: Inputs['Service'], route: ServiceRoute): ServiceRoute {
+  if (!isRelayedToClusterIP(service)) return route;
+  const address = service.clusterIPs.find((each) => familyOf(each) === route.family)!;
+  return { ...route, cluster: [{ address, port: route.port }] };
 }
 
 /** Nodes reach the endpoints of an exposed Service through both links of its Vpc. */
@@ -24,9 +30,11 @@ function exposedRoutes(world: World<Inputs>, key: string, routes: readonly Servi
   const vpc = world.get('Service', key)?.type === 'ClusterIP' ? undefined : world.derive(exposingVpc, key);
   if (vpc === undefined) return [];
   const { link, serviceLink } = world.get('Vpc', vpc) ?? {};
-  const relays = world.derive(relaysOf, vpc, 'exposedServices');
+  const relays = world.derive(currentRelays, vpc, 'exposedServices');
   return [link, serviceLink].flatMap((number) =>
-    number === undefined ? [] : routes.map((route) => throughRelays(relays, key, route, number)),
+    number === undefined
+      ? []
+      : routes.map((route) => throughRelays(relays, key, asExposed(world.get('Service', key)!, route), number)),
   );
 }
 

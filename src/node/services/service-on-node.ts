@@ -16,7 +16,7 @@ import { routedClaims } from '../../topology/claims/held.ts';
 import { isOnGateway } from '../../topology/services/answer-paths.ts';
 import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
-import { exposingVpc, isOffered } from '../../topology/services/offers-in-status.ts';
+import { exposingVpc, isOffered, nodesServing } from '../../topology/services/offers-in-status.ts';
 import { isClearedForNodes, outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import {
@@ -74,10 +74,11 @@ export const serviceOnNode: Derivation<AgentInputs, ServiceOnNode, [node: string
     const service = world.get('Service', key);
     if (!service) return { forwards: [], guards: [] };
     const routes = world.derive(serviceRoutes, key);
+    const isServed = nodesServing(world, key)?.includes(node) ?? true;
     return {
       forwards: routes.flatMap((route) => forwardsOf(world, node, service, route)).map((each) => passedOn(world, each)),
       guards: service.sourceRanges.length === 0 ? [] : routes.flatMap((route) => guardsOf(service, route)),
-      ...healthCheckOf(node, service, world.derive(endpointsOfService, key)),
+      ...healthCheckOf(node, service, isServed ? world.derive(endpointsOfService, key) : []),
     };
   },
 };

@@ -8,7 +8,8 @@ import { firstNames } from '../../model/verdict.ts';
 import type { World } from '../../store/store.ts';
 import { isFenced } from '../../topology/addressing/claimed-namespaces.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
-import { selectedNamespaces, servingNamespace } from '../../topology/addressing/subnet-selection.ts';
+import { selectedNamespaces } from '../../topology/addressing/selected-namespaces.ts';
+import { servingNamespace } from '../../topology/addressing/subnet-selection.ts';
 import type { Severity } from './field-findings.ts';
 import type { ServingFinding } from './serving.ts';
 

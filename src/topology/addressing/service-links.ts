@@ -1,12 +1,15 @@
 /**
  * The service link of a private Vpc, through which nodes reach its offered, exposed and shared Services. The node link can't do that: it has the same
- * address on every node, so a pod's answer would end on the pod's own node. Here each node has its own port and address.
+ * address on every node, so a pod's answer would end on the pod's own node. Here each node that needs the link has its own port and address.
  * For the same reason, a node uses this link to probe a virtual machine that is migrating to or from it.
  */
 
 import { createHash } from 'node:crypto';
+import type { LabelSelector } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { selects } from '../../model/kubernetes/selector.ts';
 import { hasFeature } from '../../model/role.ts';
+import { entriesOf } from '../../model/service-entries.ts';
 import { type Address, type Family, formatAddress } from '../../net/address.ts';
 import { parseCidr } from '../../net/cidr.ts';
 import { clientAliasRanges, internalRanges } from '../../net/internal-ranges.ts';
@@ -16,6 +19,7 @@ import { listsOwnServices } from '../claims/node-link-numbers.ts';
 import { numbersOf } from '../claims/numbers.ts';
 import { hasNodePorts } from './join-network.ts';
 import { remoteProbers } from './migration-probes.ts';
+import { listedClients } from './shared-clients.ts';
 
 /** The addresses of the IPv4 range without network, router and broadcast. */
 const mostNodes = 8189;
@@ -36,7 +40,7 @@ export const hasServiceLink: Derivation<Inputs, boolean> = {
 export const sharesServices: Derivation<Inputs, boolean> = {
   name: 'sharesServices',
   compute: (world, vpc) =>
-    world.derive(hasServiceLink, vpc) && (world.get('Vpc', vpc)?.spec.sharedServices ?? []).length > 0,
+    world.derive(hasServiceLink, vpc) && entriesOf(world.get('Vpc', vpc)?.spec, 'sharedServices').length > 0,
 };
 
 /** The Vpcs that do. */
@@ -102,13 +106,40 @@ export const nodeNumbers: Derivation<Inputs, ReadonlyMap<string, number>> = {
   },
 };
 
+const selectedNodes: Derivation<Inputs, readonly string[], [selector: string]> = {
+  name: 'nodesForExposedServices',
+  compute(world, json) {
+    const selector = JSON.parse(json) as LabelSelector;
+    return world.all('Node').filter((node) => selects(selector, world.get('Node', node)!.labels));
+  },
+};
+
+/** The nodes that serve the exposed Services of a Vpc; `undefined` means all nodes. */
+export function exposingNodes(world: World<Inputs>, vpc: string): readonly string[] | undefined {
+  const spec = world.get('Vpc', vpc)?.spec;
+  if (entriesOf(spec, 'exposedServices').length === 0) return [];
+  return spec?.exposedNodeSelector && world.derive(selectedNodes, JSON.stringify(spec.exposedNodeSelector));
+}
+
+/** Whether a node is one of these. */
+export const exposesOn = (world: World<Inputs>, vpc: string, node: string): boolean =>
+  exposingNodes(world, vpc)?.includes(node) ?? true;
+
+/** The nodes that need the service link of a Vpc; `undefined` means all nodes. An agent gets the right answer for its own node only. */
+export function nodesOnLink(world: World<Inputs>, vpc: string): readonly string[] | undefined {
+  const exposing = exposingNodes(world, vpc);
+  if (!exposing || world.get('Vpc', vpc)?.spec.servicesForNodes?.length) return undefined;
+  const ofClients = listedClients(world, vpc).map(({ node }) => node);
+  return [...new Set([...exposing, ...ofClients, ...world.derive(remoteProbers, vpc)])].sort();
+}
+
 /** The ports of the nodes on a Vpc's service link, by node; none without one. */
 export const serviceLinkPorts: Derivation<Inputs, ReadonlyMap<string, LinkEnd>> = {
   name: 'serviceLinkPorts',
   compute(world, vpc) {
     if (!world.derive(hasServiceLink, vpc)) return new Map();
     const numbers = world.derive(nodeNumbers, '');
-    const nodes = listsServices(world, vpc) ? world.all('Node') : world.derive(remoteProbers, vpc);
+    const nodes = nodesOnLink(world, vpc) ?? world.all('Node');
     return new Map(
       nodes.flatMap((node) => {
         const number = numbers.get(node);

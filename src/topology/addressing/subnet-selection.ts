@@ -4,11 +4,10 @@
  * gets no network.
  */
 
-import type { LabelSelector } from '../../api/generated/types.ts';
 import { defaultSubnetLabel, namespaceNameLabel, systemNamespace } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
-import { namespacesByTerm, subnetsByTerm } from '../../model/indexes.ts';
-import { hasRequirements, labelTerms, selectorTerms, selects } from '../../model/kubernetes/selector.ts';
+import { subnetsByTerm } from '../../model/indexes.ts';
+import { hasRequirements, labelTerms, selects } from '../../model/kubernetes/selector.ts';
 import { byAge } from '../../model/precedence.ts';
 import { hasFeature } from '../../model/role.ts';
 import type { Finding } from '../../model/verdict.ts';
@@ -16,18 +15,12 @@ import { equal } from '../../store/equal.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { claimedSubnets, isFenced } from './claimed-namespaces.ts';
 import { refusesDefaultSubnet } from './default-subnet-label.ts';
+import { selectedNamespaces } from './selected-namespaces.ts';
 import { partsFor } from './subnet-pools.ts';
 import { unpooled } from './subnet-ranges.ts';
 import { defaultSubnets, subnetFinding, subnetNetwork } from './subnets.ts';
 
 type Subnet = Inputs['Subnet'];
-
-/** The namespaces that a selector matches, sorted. */
-export const selectedNamespaces = (world: World<Inputs>, selector: LabelSelector | undefined): readonly string[] =>
-  selectorTerms(selector)
-    .flatMap((term) => world.list(namespacesByTerm, term))
-    .filter((name) => selects(selector, world.get('Namespace', name)!.labels))
-    .sort();
 
 /** The Subnets that are meant for a namespace, also refused ones, ordered by: has a podSelector, priority, age, name. */
 const meantForNamespace: Derivation<Inputs, readonly string[]> = {

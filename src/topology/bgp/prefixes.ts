@@ -10,6 +10,7 @@ import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { gatewayWay } from '../egress/gateways.ts';
 import { ofBalancedServices } from '../services/balanced-shards.ts';
+import { nodesServing } from '../services/offers-in-status.ts';
 import { endpointsOfService, isForwarded } from '../services/services.ts';
 import { decidedAnnouncements, type Entry, entriesInForce, entriesOf } from './announcements.ts';
 import { nodesOfPeer } from './peers.ts';
@@ -21,6 +22,8 @@ export interface Offer {
   readonly network: Cidr;
   /** Absent: any node. */
   readonly nodes?: readonly string[];
+  /** Present if these nodes forward to endpoints on any node, so that they need their tunnels. */
+  readonly isBalanced?: true;
   /** The nodes that can still serve it, because their terminating endpoints do. */
   readonly leaving?: readonly string[];
   /** Present if the address comes from a LoadBalancerIPPool. */
@@ -51,7 +54,7 @@ export const offersOfService: Derivation<Inputs, readonly Offer[]> = {
   compute(world, key) {
     const service = world.get('Service', key);
     if (service?.type !== 'LoadBalancer' || !isForwarded(service) || !hasFeature(world, 'serviceProxy')) return [];
-    return service.ingressIPs.flatMap((text) => {
+    return service.ingressIPs.flatMap((text): readonly Offer[] => {
       const address = parseAddress(text);
       if (!address) return [];
       const network = networkOfOne(address);
@@ -64,10 +67,11 @@ export const offersOfService: Derivation<Inputs, readonly Offer[]> = {
             refusal: `The address ${formatAddress(address)} of Service ${key} belongs to ${holder}, so it is not announced.`,
           },
         ];
-      if (!service.externalLocal) return [offer(network)];
+      const chosen = nodesServing(world, key);
+      if (!service.externalLocal) return [{ ...offer(network, chosen), ...(chosen && { isBalanced: true }) }];
       const endpoints = world.derive(endpointsOfService, key).filter(({ family }) => family === address.family);
       const nodesOf = (some: typeof endpoints): readonly string[] =>
-        [...new Set(some.flatMap(({ node }) => node ?? []))].sort();
+        [...new Set(some.flatMap(({ node }) => node ?? []))].filter((node) => chosen?.includes(node) ?? true).sort();
       const ready = nodesOf(endpoints.filter((each) => each.ready));
       const leaving = nodesOf(endpoints.filter(({ serving, terminating }) => serving && terminating));
       return [ready.length > 0 ? { ...offer(network, ready), leaving } : offer(network, leaving)];

@@ -6,6 +6,7 @@ import type { Inputs } from '../../model/facts.ts';
 import { gatewaysOfVpc, migratingIPs, subnetsOfVpc } from '../../model/indexes.ts';
 import { gatewayLinkName, serviceLinkName } from '../../model/port-names.ts';
 import { byAge } from '../../model/precedence.ts';
+import { entriesOf, serviceLists } from '../../model/service-entries.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from './numbers.ts';
 
@@ -19,11 +20,8 @@ const migratesMachines: Derivation<Inputs, boolean> = {
 };
 
 /** Whether a Vpc lists Services for which it needs a service link. */
-export const listsOwnServices = ({
-  servicesForNodes = [],
-  exposedServices = [],
-  sharedServices = [],
-}: VpcSpec): boolean => servicesForNodes.length + exposedServices.length + sharedServices.length > 0;
+export const listsOwnServices = (spec: VpcSpec): boolean =>
+  serviceLists.some((field) => entriesOf(spec, field).length > 0);
 
 /** The Gateways of a Vpc that use the address of a node. */
 export const nodeGatewaysOf = (world: World<Inputs>, vpc: string): readonly string[] =>

@@ -83,7 +83,7 @@ export const expansionOf: Derivation<Inputs, readonly ClaimPart[]> = {
 /** The Services that the claim lists, as far as its class still grants that. */
 function servicesOf({
   meta: { namespace },
-  granted: { exposedServices, sharedServices },
+  granted: { exposedServices, sharedServices, exposedServiceSelectors, sharedServiceSelectors },
   offer: { grants = {} },
 }: Setting): VpcSpec {
   const clients = grants.sharedServices;
@@ -92,6 +92,18 @@ function servicesOf({
       exposedServices && { exposedServices: exposedServices.map((name) => ({ namespace, name })) }),
     ...(clients &&
       sharedServices && { sharedServices: sharedServices.map((name) => ({ namespace, name, ...clients })) }),
+    ...(grants.exposedServices &&
+      exposedServiceSelectors && {
+        exposedServiceSelectors: exposedServiceSelectors.map((serviceSelector) => ({ namespace, serviceSelector })),
+      }),
+    ...(clients &&
+      sharedServiceSelectors && {
+        sharedServiceSelectors: sharedServiceSelectors.map((serviceSelector) => ({
+          namespace,
+          serviceSelector,
+          ...clients,
+        })),
+      }),
   };
 }
 

@@ -5,6 +5,7 @@ import { classLabel } from '../../api/group.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { keyOf } from '../../model/meta.ts';
 import { refusalOf } from '../../model/role-refusals.ts';
+import { selectorFields } from '../../model/service-entries.ts';
 import { type Finding, notInstalled } from '../../model/verdict.ts';
 import { isUndecided, type PartKind, partName, subnetEntries } from '../../model/vpc-claims.ts';
 import { type Cidr, formatCidr, overlaps } from '../../net/cidr.ts';
@@ -140,9 +141,10 @@ function featureFinding(
     return refused('has no Gateway. Remove egress: Gateway');
   if (!offer.grants?.nodeEgress && entries.some(({ egress }) => egress === 'Nodes'))
     return refused('does not grant nodeEgress. Remove egress: Nodes, or ask the network admin for the grant');
-  for (const field of ['exposedServices', 'sharedServices'] as const)
-    if (spec[field]?.length && !offer.grants?.[field])
-      return refused(`does not grant ${field}. Remove ${field}, or ask the network admin for the grant`);
+  for (const grant of ['exposedServices', 'sharedServices'] as const)
+    for (const field of [grant, selectorFields[grant]])
+      if (spec[field]?.length && !offer.grants?.[grant])
+        return refused(`does not grant ${grant}. Remove ${field}, or ask the network admin for the grant`);
   return undefined;
 }
 

@@ -4,16 +4,27 @@ import { defaultName } from '../../api/index.ts';
 import { importOfService } from '../../model/clusters/service-exports.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { NodeReach } from '../../model/kubernetes/kubernetes.ts';
+import { keyOf } from '../../model/meta.ts';
+import { byAge } from '../../model/precedence.ts';
 import { hasFeature } from '../../model/role.ts';
+import {
+  entriesFor,
+  entriesOf,
+  requestedServices,
+  type ServiceList,
+  selectorFields,
+  serviceLists,
+} from '../../model/service-entries.ts';
 import type { Finding } from '../../model/verdict.ts';
 import { isWithin } from '../../net/cidr.ts';
 import { clientAliasRanges } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts } from '../addressing/join-network.ts';
-import { hasServiceLink } from '../addressing/service-links.ts';
+import { exposingNodes, hasServiceLink, sharesServices } from '../addressing/service-links.ts';
 import { acceptedSubnetsOf } from '../addressing/subnets.ts';
-import { listedBy, type ServiceList, serviceLists } from './offers-in-status.ts';
-import { isOnPhysicalNetwork, outside, placesOfService, vpcsOfService } from './service-vpcs.ts';
+import { exposesServices } from '../egress/egress.ts';
+import { listedBy } from './offers-in-status.ts';
+import { isOnPhysicalNetwork, outside, placesOfService, servingVpcs, vpcsOfService } from './service-vpcs.ts';
 import { endpointsOfService, isForwarded } from './services.ts';
 
 /**
@@ -70,31 +81,83 @@ const obstacleOf: Derivation<Inputs, Finding | undefined, [vpc: string, field: S
 
 /** Why a Vpc can share no Service at all. */
 function sharingObstacle(world: World<Inputs>, vpc: string): Finding | undefined {
-  if (!world.get('Vpc', vpc)?.spec.sharedServices?.length || !hasFeature(world, 'servicesForNodes')) return undefined;
+  if (entriesOf(world.get('Vpc', vpc)?.spec, 'sharedServices').length === 0 || !hasFeature(world, 'servicesForNodes'))
+    return undefined;
+  const field = world.get('Vpc', vpc)?.spec.sharedServices?.length ? 'sharedServices' : selectorFields.sharedServices;
   const refusal = (message: string): Finding => ({ reason: 'ServiceOutOfReach', message });
   if (world.derive(hasNodePorts, vpc))
     return refusal(
-      "sharedServices is for Vpcs without nodeAttachment. Remove it, and list the Services in clusterServices of the clients' Vpc.",
+      `${field} is for Vpcs without nodeAttachment. Remove it, and list the Services in clusterServices of the clients' Vpc.`,
     );
   if (!world.derive(hasNodePorts, defaultName))
-    return refusal(
-      'sharedServices needs the Vpc default with a nodeAttachment. Create that Vpc, or remove sharedServices.',
-    );
+    return refusal(`${field} needs the Vpc default with a nodeAttachment. Create that Vpc, or remove ${field}.`);
   const overlapping = world
     .derive(acceptedSubnetsOf, vpc)
     .find((name) => world.get('Subnet', name)?.spec.cidrs.some((cidr) => isWithin(cidr, clientAliasRanges.ipv4)));
   if (overlapping === undefined) return undefined;
   return refusal(
-    `Subnet ${overlapping} is in ${clientAliasRanges.ipv4}, from which the clients of sharedServices connect. Use another range, or remove sharedServices.`,
+    `Subnet ${overlapping} is in ${clientAliasRanges.ipv4}, from which the clients of ${field} connect. Use another range, or remove ${field}.`,
   );
 }
 
-/** The entries of one list that are in effect. */
+/** Whether a Vpc has entries for shared Services, and nothing keeps it from sharing. */
+export const canShare: Derivation<Inputs, boolean> = {
+  name: 'canShare',
+  compute: (world, vpc) => world.derive(sharesServices, vpc) && !sharingObstacle(world, vpc),
+};
+
+/** How many Services the selectors of one list can add. Every agent gets their names with the Vpc's status. */
+const MOST_SELECTED = 256;
+
+/** The Services that only selectors add to a list, the oldest first. A selector skips what the Vpc can't offer, and that is no mistake. */
+const selectedServices: Derivation<Inputs, readonly string[], [vpc: string, field: ServiceList]> = {
+  name: 'selectedServices',
+  compute(world, vpc, field) {
+    const named = listedBy(world, vpc, field);
+    return requestedServices(world, vpc, field)
+      .filter((key) => !named.includes(key) && !world.derive(obstacleOf, vpc, field, key))
+      .map((key) => world.get('Service', key)!)
+      .sort(byAge)
+      .map(({ meta }) => keyOf(meta));
+  },
+};
+
+/** Why a selector that matches a Service skips it. No condition says that. */
+export function whySkipped(world: World<Inputs>, key: string): string | undefined {
+  for (const vpc of world.derive(servingVpcs, key.split('/')[0]!))
+    for (const field of ['sharedServices', 'exposedServices'] as const) {
+      const isSelected = entriesFor(world, vpc, field, key).some(({ serviceSelector }) => serviceSelector);
+      const obstacle = isSelected && world.derive(hasServiceLink, vpc) && world.derive(obstacleOf, vpc, field, key);
+      if (obstacle) return `${selectorFields[field]} matches the Service, but skips it. ${obstacle.message}`;
+    }
+  return undefined;
+}
+
+/** Warnings about the selectors of a Vpc, for the message of its condition Ready. */
+export function selectorWarnings(world: World<Inputs>, vpc: string): readonly string[] {
+  if (!world.derive(hasServiceLink, vpc)) return [];
+  const warnings = (['exposedServices', 'sharedServices'] as const)
+    .filter((field) => world.derive(selectedServices, vpc, field).length > MOST_SELECTED)
+    .map(
+      (field) =>
+        `${selectorFields[field]} selects more than ${MOST_SELECTED} Services, so the newest are left out. Narrow the selectors.`,
+    );
+  if (exposesServices(world, vpc) && exposingNodes(world, vpc)?.length === 0)
+    warnings.push(
+      'exposedNodeSelector selects no node, so the exposed Services do not answer. The network admin must label a node, or change the selector.',
+    );
+  return warnings;
+}
+
+/** The Services of one list and of its selectors that are in effect. */
 export const servicesInEffect: Derivation<Inputs, readonly string[], [vpc: string, field: ServiceList]> = {
   name: 'servicesInEffect',
   compute(world, vpc, field) {
-    if (field === 'sharedServices' && sharingObstacle(world, vpc)) return [];
-    return listedBy(world, vpc, field).filter((key) => !world.derive(obstacleOf, vpc, field, key));
+    if (!world.derive(field === 'sharedServices' ? canShare : hasServiceLink, vpc)) return [];
+    return [
+      ...listedBy(world, vpc, field).filter((key) => !world.derive(obstacleOf, vpc, field, key)),
+      ...world.derive(selectedServices, vpc, field).slice(0, MOST_SELECTED),
+    ];
   },
 };
 

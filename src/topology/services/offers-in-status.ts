@@ -3,15 +3,13 @@
  * the agent follows the Vpc's status. The spec must agree, so that the admin can withdraw an offer while no controller runs.
  */
 import type { Inputs } from '../../model/facts.ts';
+import { vpcsByRelayedService } from '../../model/indexes.ts';
 import { keyOf } from '../../model/meta.ts';
+import { entriesFor, type ServiceList } from '../../model/service-entries.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasServiceLink } from '../addressing/service-links.ts';
+import { exposingNodes, hasServiceLink } from '../addressing/service-links.ts';
 
-/** The fields in which a private Vpc lists its own Services. */
-export const serviceLists = ['servicesForNodes', 'exposedServices', 'sharedServices'] as const;
-export type ServiceList = (typeof serviceLists)[number];
-
-/** The keys of the Services in a list of the spec; none if nodes are attached to the Vpc. */
+/** The keys of the Services that a list of the spec names; none if nodes are attached to the Vpc. */
 export const listedBy = (world: World<Inputs>, vpc: string, field: ServiceList): readonly string[] =>
   world.derive(hasServiceLink, vpc) ? (world.get('Vpc', vpc)?.spec[field] ?? []).map(keyOf) : [];
 
@@ -21,25 +19,34 @@ export function offeredBy(
   vpc: string,
   field: ServiceList = 'servicesForNodes',
 ): readonly string[] {
-  const listed = listedBy(world, vpc, field);
-  if (listed.length === 0) return [];
   const confirmed = world.get('Vpc', vpc)?.[field === 'servicesForNodes' ? 'offered' : field] ?? [];
-  return confirmed.filter((key) => listed.includes(key));
+  return confirmed.filter((key) => isInSpec(world, vpc, field, key));
 }
 
-const exposingVpcs: Derivation<Inputs, ReadonlyMap<string, string>> = {
-  name: 'exposingVpcs',
-  compute: (world) =>
-    new Map(
-      world.all('Vpc').flatMap((vpc) => offeredBy(world, vpc, 'exposedServices').map((key) => [key, vpc] as const)),
-    ),
-};
+const isInSpec = (world: World<Inputs>, vpc: string, field: ServiceList, key: string): boolean =>
+  world.derive(hasServiceLink, vpc) && entriesFor(world, vpc, field, key).length > 0;
+
+/** The Vpc that exposes or shares a Service. */
+export const relayingVpc = (
+  world: World<Inputs>,
+  key: string,
+  field: 'exposedServices' | 'sharedServices',
+): string | undefined =>
+  world
+    .list(vpcsByRelayedService, key)
+    .find((vpc) => world.get('Vpc', vpc)![field]?.includes(key) && isInSpec(world, vpc, field, key));
 
 /** The Vpc that exposes a Service at its NodePorts. */
 export const exposingVpc: Derivation<Inputs, string | undefined, [service: string]> = {
   name: 'exposingVpc',
-  compute: (world, key) => world.derive(exposingVpcs, '').get(key),
+  compute: (world, key) => relayingVpc(world, key, 'exposedServices'),
 };
+
+/** The nodes that serve the NodePorts and load balancer addresses of a Service; `undefined` means all nodes. */
+export function nodesServing(world: World<Inputs>, key: string): readonly string[] | undefined {
+  const vpc = relayingVpc(world, key, 'exposedServices');
+  return vpc === undefined ? undefined : exposingNodes(world, vpc);
+}
 
 /** The Vpc that offers each Service. */
 export const offeringVpcs: Derivation<Inputs, ReadonlyMap<string, string>> = {

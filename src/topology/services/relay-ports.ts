@@ -1,17 +1,18 @@
 /**
  * Relay ports make the endpoints of exposed and shared Services addressable outside of their Vpc. An endpoint's own address may exist in several
- * Vpcs. So a load balancer sends to a port at the address of the Vpc's link, and the link's network namespace applies DNAT to the endpoint.
- * The controller and the agents compute the same ports from the same objects.
+ * Vpcs. So a load balancer sends to a port at the address of the Vpc's link, and a second DNAT leads from there to the endpoint.
+ * One program writes both steps: the controller for shared Services, and each agent for exposed ones.
  */
 
 import { createHash } from 'node:crypto';
 import type { Inputs } from '../../model/facts.ts';
-import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
-import type { Family } from '../../net/address.ts';
+import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
+import { type Relay, recentRelaysKey, relayKey } from '../../model/relays.ts';
+import { familyOf } from '../../net/address.ts';
 import { cableOf } from '../../net/link-addresses.ts';
-import type { Derivation } from '../../store/store.ts';
+import type { Derivation, World } from '../../store/store.ts';
 import { numbersOf } from '../claims/numbers.ts';
-import { listedBy } from './offers-in-status.ts';
+import { listedBy, offeredBy } from './offers-in-status.ts';
 import { type Backend, endpointsOfService, type ServiceRoute } from './services.ts';
 
 /** The relay ports of each list. The kubelet's probes use the ports above these. */
@@ -22,41 +23,65 @@ export const relayPortRanges = {
 
 export type RelayedList = keyof typeof relayPortRanges;
 
-/** One port of an endpoint, and the port of the link that leads there. */
-export interface Relay extends Pick<Backend, 'address' | 'port' | 'pod'> {
-  /** `namespace/name`. */
-  readonly service: string;
-  readonly family: Family;
-  readonly protocol: Protocol;
-  readonly relayPort: number;
+/** Whether a node can leave the choice of an exposed Service's endpoint to OVN. Behind the link's address, OVN sees all clients as one. */
+export const isRelayedToClusterIP = ({ affinitySeconds, internalLocal }: ServiceFacts): boolean =>
+  affinitySeconds === undefined && !internalLocal;
+
+/** Where the relays of a Service lead. Endpoints that are not ready have one too, so that it exists before a load balancer chooses it. */
+function targetsOf(world: World<Inputs>, service: string, field: RelayedList): readonly Omit<Relay, 'relayPort'>[] {
+  const toEndpoints = () =>
+    world
+      .derive(endpointsOfService, service)
+      .flatMap(({ address, family, ports, pod }) =>
+        ports.map(({ protocol, port }) => ({ service, family, protocol, address, port, ...(pod && { pod }) })),
+      );
+  const facts = field === 'exposedServices' ? world.get('Service', service) : undefined;
+  if (!facts || !isRelayedToClusterIP(facts)) return toEndpoints();
+  const toClusterIPs = facts.clusterIPs.flatMap((address) =>
+    facts.ports.map(({ protocol, port }) => ({ service, family: familyOf(address)!, protocol, address, port })),
+  );
+  return [...toClusterIPs, ...(facts.externalLocal ? toEndpoints() : [])];
 }
 
-const relayKey = (service: string, protocol: Protocol, { address, port }: Backend): string =>
-  `${service} ${protocol} ${address} ${port}`;
+const recentRelays = (world: World<Inputs>, vpc: string, field: RelayedList): readonly Relay[] =>
+  world.get('RecentRelays', recentRelaysKey(vpc, field))?.relays ?? [];
 
-/** The relays of one list of a Vpc. Endpoints that are not ready have one too, so that it exists before a load balancer chooses it. */
-export const relaysOf: Derivation<Inputs, ReadonlyMap<string, Relay>, [vpc: string, field: RelayedList]> = {
-  name: 'relaysOf',
+/** The relays of one list of a Vpc that load balancers may choose, by {@link relayKey}. */
+export const currentRelays: Derivation<Inputs, ReadonlyMap<string, Relay>, [vpc: string, field: RelayedList]> = {
+  name: 'currentRelays',
   compute(world, vpc, field) {
-    const wanted = new Map<string, Omit<Relay, 'relayPort'>>();
-    for (const service of listedBy(world, vpc, field))
-      for (const { address, family, ports, pod } of world.derive(endpointsOfService, service))
-        for (const { protocol, port } of ports)
-          wanted.set(relayKey(service, protocol, { address, port }), {
-            service,
-            family,
-            protocol,
-            address,
-            port,
-            ...(pod && { pod }),
-          });
+    const services = new Set([...listedBy(world, vpc, field), ...offeredBy(world, vpc, field)]);
+    const wanted = new Map(
+      [...services].flatMap((key) => targetsOf(world, key, field)).map((each) => [relayKey(each), each]),
+    );
     const { first, last } = relayPortRanges[field];
+    // Agents must compute the controller's ports for shared Services, so only the ports of exposed ones may depend on the past.
+    const past = field === 'exposedServices' ? recentRelays(world, vpc, field) : [];
+    const kept = new Map(past.map((relay) => [relayKey(relay), relay.relayPort - first]));
     const numbers = numbersOf(
       last - first + 1,
       (key) => createHash('sha256').update(key).digest().readUInt32BE(0),
-      [...wanted.keys()].sort().map((name) => ({ meta: { name } })),
+      [...new Set([...kept.keys(), ...wanted.keys()])].sort().map((name) => ({ meta: { name }, link: kept.get(name) })),
     );
-    return new Map([...numbers].map(([key, number]) => [key, { ...wanted.get(key)!, relayPort: first + number }]));
+    return new Map(
+      [...numbers]
+        .filter(([key]) => wanted.has(key))
+        .map(([key, number]) => [key, { ...wanted.get(key)!, relayPort: first + number }]),
+    );
+  },
+};
+
+/**
+ * The relays that must be translated: the current ones, and those that were removed a short time ago. A packet may have passed the first DNAT
+ * just before the change, and the datapath follows its cached flows a little longer.
+ */
+export const relaysOf: Derivation<Inputs, readonly Relay[], [vpc: string, field: RelayedList]> = {
+  name: 'relaysOf',
+  compute(world, vpc, field) {
+    const all = [...recentRelays(world, vpc, field), ...world.derive(currentRelays, vpc, field).values()];
+    return [...new Map(all.map((relay) => [relay.relayPort, relay])).values()].sort(
+      (a, b) => a.relayPort - b.relayPort,
+    );
   },
 };
 
@@ -70,7 +95,7 @@ export function throughRelays(
   const address = cableOf(link).link[route.family];
   const relayed = (backends: readonly Backend[]): readonly Backend[] =>
     backends.flatMap((backend) => {
-      const relay = relays.get(relayKey(service, route.protocol, backend));
+      const relay = relays.get(relayKey({ ...backend, service, protocol: route.protocol }));
       return relay ? [{ ...backend, address, port: relay.relayPort }] : [];
     });
   return { ...route, cluster: relayed(route.cluster), local: relayed(route.local) };

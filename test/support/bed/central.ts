@@ -159,6 +159,12 @@ export class Central {
     return join(this.#directory, name === 'northbound' ? 'nb.db' : 'sb.db');
   }
 
+  /** How often a node of ovn-northd's engine has computed everything anew. */
+  async recomputations(node: string): Promise<number> {
+    const args = ['-t', join(this.#directory, 'northd.ctl'), 'inc-engine/show-stats', node, 'recompute'];
+    return Number((await run('ovn-appctl', args, { env: this.env })).stdout.trim().replaceAll('"', ''));
+  }
+
   /** Runs ovn-nbctl and hands back what it printed, without the last newline. */
   async nbctl(...args: readonly string[]): Promise<string> {
     const { stdout } = await run('ovn-nbctl', [`--timeout=${patient(40)}`, `--db=${this.northbound.unix}`, ...args], {

@@ -23,6 +23,43 @@ describe('a network that uses the nodes', () => {
   });
 
   for (const kind of ['Vpc', 'VpcClaim'])
+    it(`selects Services by label in its ${kind}`, () => {
+      const chart = newChart();
+      const shop =
+        kind === 'Vpc'
+          ? new Network(chart, 'shop', { cidr: '10.20.0.0/16', exposedNodes: { role: 'edge' } })
+          : new ClaimedNetwork(chart, 'shop');
+      const pods = new kplus.Deployment(chart, 'web', {
+        metadata: { namespace: 'shop' },
+        containers: [{ image: 'example', portNumber: 80 }],
+      });
+      const web = shop.addTier('web', { pods });
+      const rest = shop.addTier('rest', { pods: 'others' });
+      const proxy = workload(chart, 'ingress/proxy', { app: 'proxy' });
+      pods
+        .exposeViaService({ name: 'web', serviceType: kplus.ServiceType.NODE_PORT })
+        .metadata.addLabel('public', 'true');
+      assert.throws(() => shop.exposeServices({}), /exposeServices takes labels/);
+      shop.exposeServices({ public: 'true' });
+      if (shop instanceof Network) shop.shareServices('all', { namespaces: ['ingress'] });
+      else shop.shareServices('all');
+      const { objects, warnings } = synthesize(chart);
+      assert.equal(warnings.length, 1);
+      assert.match(JSON.stringify(warnings), /shop\/web is exposed, but no rule/);
+      const { spec } = objects.get(`${kind}/shop`);
+      assert.deepEqual(
+        [...spec.exposedServiceSelectors, ...spec.sharedServiceSelectors].map((each) => each.serviceSelector ?? each),
+        [{ matchLabels: { public: 'true' } }, {}],
+      );
+      if (kind === 'Vpc') assert.deepEqual(spec.exposedNodeSelector, { matchLabels: { role: 'edge' } });
+      const network = simulate(chart);
+      for (const client of [proxy, '203.0.113.1']) {
+        network.assertBlocked(client, rest, 80);
+        assert.throws(() => network.assertBlocked(client, web, 80), /cannot decide .* Service\/shop\/web/);
+      }
+    });
+
+  for (const kind of ['Vpc', 'VpcClaim'])
     it(`exposes and shares a Service in its ${kind}, and opens the tier to no other tier`, () => {
       const chart = newChart();
       const shop =

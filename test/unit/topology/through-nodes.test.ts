@@ -6,7 +6,10 @@ import { isInRanges, parseCidr } from '../../../src/net/cidr.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { closedDoors } from '../../../src/preview/doors.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
+import { serviceLinkPorts } from '../../../src/topology/addressing/service-links.ts';
+import { offersOfService } from '../../../src/topology/bgp/prefixes.ts';
 import { openDestinations, whyClosed } from '../../../src/topology/egress/open-destinations.ts';
+import { whySkipped } from '../../../src/topology/services/offered-services.ts';
 import { campus, History } from '../../support/topology/history.ts';
 
 const named = (name: string): string => `namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ${name}}}`;
@@ -175,11 +178,85 @@ describe('a private Vpc through the nodes', () => {
       it(what, () => assert.equal(coverage(object), expected));
   });
 
+  describe('with selectors', () => {
+    const selectors = `exposedServiceSelectors: [{namespace: red, serviceSelector: {}}], sharedServiceSelectors: [{namespace: red, serviceSelector: {matchLabels: {shared: "yes"}}, ${named('ingress')}}]`;
+    const labelled = (name: string, clusterIP: string) =>
+      `Service red/${name} {selector: {app: web}, clusterIP: ${clusterIP}, clusterIPs: [${clusterIP}], ports: [{port: 80}]} with {labels: {shared: "yes"}}`;
+    const onEdge = 'exposedNodeSelector: {matchLabels: {role: edge}}';
+    const edge = (history: History) =>
+      history.apply('Node n2 with {labels: {role: edge}}', 'NodeNetwork n2 with {status: {chassis: n2}}');
+    const linked = ({ now }: History) => [...now.world.derive(serviceLinkPorts, 'red').keys()].sort();
+
+    it('offers the Services that it can, stays Ready, and takes none from another Vpc', () => {
+      const history = start().apply(
+        `Vpc red {${selectors}}`,
+        `Vpc blue {${selectors}}`,
+        labelled('solver', '10.96.0.20'),
+        labelled('headless', 'None'),
+      );
+      const lists = (id: string) => [history.status(id).exposedServices, history.status(id).sharedServices];
+      assert.deepEqual(lists('Vpc/red'), [['red/web'], ['red/solver']]);
+      assert.deepEqual(lists('Vpc/blue'), [undefined, undefined]);
+      assert.match(history.says('Vpc/red'), /^Ready/);
+      assert.match(whySkipped(history.now.world, 'red/headless') ?? '', /^sharedServiceSelectors .* has no ClusterIP/);
+    });
+
+    it('has a service link only on the chosen nodes and on those of clients', () => {
+      const everywhere = edge(start()).apply(`Vpc red {${selectors}}`);
+      assert.deepEqual(linked(everywhere), ['n1', 'n2']);
+      const chosen = everywhere.apply(`Vpc red {${selectors}, ${onEdge}}`);
+      assert.deepEqual(linked(chosen), ['n2']);
+      assert.deepEqual(linked(chosen.apply('Pod ingress/proxy {nodeName: n1}')), ['n1', 'n2']);
+      assert.deepEqual(
+        [...throughNodesPlan.podEffects!({ before: everywhere.now, after: chosen.now }, 'red/web')].map(
+          ({ effect }) => effect,
+        ),
+        ['are no longer reached from outside through node n1, at Service red/web'],
+      );
+      assert.match(
+        start().apply(`Vpc red {${selectors}, ${onEdge}}`).says('Vpc/red'),
+        /exposedNodeSelector selects no node/,
+      );
+    });
+
+    it('lets only the chosen nodes announce a load balancer address', () => {
+      const { now } = edge(start())
+        .remove('LoadBalancerIPPool/campus')
+        .apply(
+          `Vpc red {${selectors}, ${onEdge}}`,
+          'LoadBalancerIPPool public {cidrs: [198.51.100.0/28]}',
+          web('red', 'LoadBalancer'),
+        );
+      assert.deepEqual(
+        now.world.derive(offersOfService, 'red/web').map(({ nodes }) => nodes),
+        [['n2']],
+      );
+    });
+
+    it('gives a client a route only if a static route could take its replies', () => {
+      const routes = (more: string) =>
+        start()
+          .apply(`Vpc red {${selectors}, ${more}}`, 'Pod ingress/proxy {nodeName: n1}')
+          .rows('Vpc/red', 'Logical_Router_Static_Route')
+          .filter(({ columns }) => String(columns.ip_prefix).startsWith('250.')).length;
+      assert.deepEqual(
+        [routes(''), routes('staticRoutes: [{name: out, source: 10.1.0.0/25, blackhole: true}]')],
+        [0, 1],
+      );
+    });
+  });
+
   it('gives a claim only what its class grants', () => {
     const vpcClass = (more: string) =>
       `VpcClass cloud {ranges: [{cidr: 10.64.0.0/16, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 256}, ${more}}`;
     const history = History.of(...campus, vpcClass(''), 'Namespace shop with {labels: {subnetes.io/vpc-class: cloud}}');
-    for (const field of ['exposedServices: [web]', 'sharedServices: [web]', 'subnets: [{name: pods, egress: Nodes}]'])
+    for (const field of [
+      'exposedServices: [web]',
+      'sharedServices: [web]',
+      'exposedServiceSelectors: [{}]',
+      'sharedServiceSelectors: [{}]',
+      'subnets: [{name: pods, egress: Nodes}]',
+    ])
       assert.match(
         history.apply(`VpcClaim shop/main {${field}}`).says('VpcClaim/shop/main'),
         /^RefNotPermitted: VpcClass cloud does not grant/,

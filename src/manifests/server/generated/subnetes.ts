@@ -127,6 +127,49 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         items: { type: 'object', properties: { namespace: { type: 'string' }, name: { type: 'string' } } },
         keys: ['namespace', 'name'],
       },
+      exposedServiceSelectors: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            namespace: { type: 'string' },
+            serviceSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+          },
+        },
+      },
+      exposedNodeSelector: {
+        type: 'object',
+        properties: {
+          matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+          matchExpressions: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                key: { type: 'string' },
+                operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                values: { type: 'array', items: { type: 'string' } },
+              },
+            },
+          },
+        },
+      },
       sharedServices: {
         type: 'array',
         items: {
@@ -154,6 +197,49 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
           },
         },
         keys: ['namespace', 'name'],
+      },
+      sharedServiceSelectors: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            namespace: { type: 'string' },
+            serviceSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+            namespaceSelector: {
+              type: 'object',
+              properties: {
+                matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+                matchExpressions: {
+                  type: 'array',
+                  items: {
+                    type: 'object',
+                    properties: {
+                      key: { type: 'string' },
+                      operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                      values: { type: 'array', items: { type: 'string' } },
+                    },
+                  },
+                },
+              },
+            },
+          },
+        },
       },
       allowedPrivateCidrs: { type: 'array', items: { type: 'string' }, keys: [] },
       connectionsPerNode: { type: 'integer' },
@@ -497,6 +583,23 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
             keys: ['namespace', 'name'],
           },
           allowedPrivateCidrs: { type: 'array', items: { type: 'string' }, keys: [] },
+          exposedNodeSelector: {
+            type: 'object',
+            properties: {
+              matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+              matchExpressions: {
+                type: 'array',
+                items: {
+                  type: 'object',
+                  properties: {
+                    key: { type: 'string' },
+                    operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                    values: { type: 'array', items: { type: 'string' } },
+                  },
+                },
+              },
+            },
+          },
           connectionsPerNode: { type: 'integer' },
         },
       },
@@ -703,6 +806,46 @@ export const specShapes: { readonly [K in KindName]: Shape } = {
         },
       },
       exposedServices: { type: 'array', items: { type: 'string' }, keys: [] },
+      exposedServiceSelectors: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+            matchExpressions: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  key: { type: 'string' },
+                  operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                  values: { type: 'array', items: { type: 'string' } },
+                },
+              },
+            },
+          },
+        },
+      },
+      sharedServiceSelectors: {
+        type: 'array',
+        items: {
+          type: 'object',
+          properties: {
+            matchLabels: { type: 'object', additionalProperties: { type: 'string' } },
+            matchExpressions: {
+              type: 'array',
+              items: {
+                type: 'object',
+                properties: {
+                  key: { type: 'string' },
+                  operator: { type: 'string', enum: ['In', 'NotIn', 'Exists', 'DoesNotExist'] },
+                  values: { type: 'array', items: { type: 'string' } },
+                },
+              },
+            },
+          },
+        },
+      },
       sharedServices: { type: 'array', items: { type: 'string' }, keys: [] },
     },
   },

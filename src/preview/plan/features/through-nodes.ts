@@ -9,13 +9,20 @@ import type { Simulation } from '../../simulation.ts';
 import { openingsOfService, privateRangesOfPod } from '../../through-nodes.ts';
 import { gain, lose, type PlanFeature, without } from '../feature.ts';
 
-function openingsOfPod(cluster: Simulation, key: string): readonly string[] {
+function choosesNodes({ world }: Simulation, key: string): boolean {
+  const pod = world.get('Pod', key);
+  return (
+    pod !== undefined && world.get('Vpc', placeOfPod(world, pod)?.vpc ?? '')?.spec.exposedNodeSelector !== undefined
+  );
+}
+
+function openingsOfPod(cluster: Simulation, key: string, namesNodes: boolean): readonly string[] {
   const { world } = cluster;
   const pod = world.get('Pod', key);
   if (!pod || !world.derive(hasServiceLink, placeOfPod(world, pod)?.vpc ?? '')) return [];
   const services = new Set(servedBy(cluster, pod).map(({ service }) => keyOf(service.meta)));
   return [...services].flatMap((service) =>
-    openingsOfService(world, service).map((how) => `${how}, at Service ${service}`),
+    openingsOfService(world, service, namesNodes).map((how) => `${how}, at Service ${service}`),
   );
 }
 
@@ -31,7 +38,8 @@ export const throughNodesPlan: PlanFeature = {
     for (const range of notCovered(newRanges, oldRanges))
       yield gain(`may reach the private range ${range} with a node's address`);
     for (const range of notCovered(oldRanges, newRanges)) yield lose(`can no longer reach the private range ${range}`);
-    const [was, is] = [openingsOfPod(before, pod), openingsOfPod(after, pod)];
+    const namesNodes = choosesNodes(before, pod) || choosesNodes(after, pod);
+    const [was, is] = [openingsOfPod(before, pod, namesNodes), openingsOfPod(after, pod, namesNodes)];
     for (const how of without(is, was)) yield gain(`are reached ${how}`);
     for (const how of without(was, is)) yield lose(`are no longer reached ${how}`);
   },

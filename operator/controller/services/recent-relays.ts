@@ -1,0 +1,36 @@
+/** Remembers the relay ports of shared Services. */
+import { type Relay, recentRelaysKey } from '../../../src/model/relays.ts';
+import { sharesServices } from '../../../src/topology/addressing/service-links.ts';
+import { currentRelays } from '../../../src/topology/services/relay-ports.ts';
+import { RelayMemory } from '../../process/relay-memory.ts';
+import { Stage, type StageContext } from '../stage.ts';
+
+const keyOf = (vpc: string): string => recentRelaysKey(vpc, 'sharedServices');
+
+/** The stage. */
+export function recentRelaysStage(context: StageContext): Pick<Stage, 'activate' | 'stop'> {
+  const { line, feed } = context;
+  const memory = new RelayMemory((key, facts) =>
+    facts ? line.put('RecentRelays', key, facts) : line.remove('RecentRelays', key),
+  );
+  const stage = new Stage('relay ports', context).add<ReadonlyMap<string, Relay> | undefined>({
+    kind: 'Vpc',
+    ask: (world, vpc) =>
+      world.derive(sharesServices, vpc) || world.get('RecentRelays', keyOf(vpc))
+        ? world.derive(currentRelays, vpc, 'sharedServices')
+        : undefined,
+    calls: (relays) => relays !== undefined,
+    async act(vpc, relays) {
+      memory.want(keyOf(vpc), relays!);
+      return false;
+    },
+  });
+  feed.listen({ remove: (kind, vpc) => kind === 'Vpc' && memory.want(keyOf(vpc), new Map()) });
+  return {
+    activate: () => stage.activate(),
+    stop() {
+      stage.stop();
+      memory.stop();
+    },
+  };
+}

@@ -1,0 +1,89 @@
+/** The rows that a service link needs for shared Services. A new client changes only address sets and its node's port, which ovn-northd processes incrementally. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import { entriesFor, entriesOf } from '../../model/service-entries.ts';
+import { isWithin } from '../../net/cidr.ts';
+import { clientAliasRanges, sharedRelayAddresses } from '../../net/internal-ranges.ts';
+import { asNetwork } from '../../net/text.ts';
+import { aclPlaces } from '../../northbound/priorities.ts';
+import { groupName, ipOf, type Northbound, routerOf, row, uuidOf } from '../../northbound/rows.ts';
+import { toRelayPorts } from '../../northbound/shared-service-matches.ts';
+import type { Uuid } from '../../ovsdb/index.ts';
+import type { Row } from '../../reconcile/output.ts';
+import { stampName } from '../../reconcile/ownership.ts';
+import type { World } from '../../store/store.ts';
+import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
+import { clientSelectorsOf, selectedClients } from '../../topology/addressing/shared-clients.ts';
+import { clientsOfVpc, sharedRelays } from '../../topology/services/shared-services.ts';
+
+const families = ['ipv4', 'ipv6'] as const;
+
+/** The rows of a Vpc that can share Services. */
+export function sharingRows(
+  context: Northbound,
+  world: World<Inputs>,
+  vpc: string,
+  logicalSwitch: Uuid,
+): readonly Row[] {
+  const owner = `Vpc/${vpc}`;
+  return [
+    row(context, 'Load_Balancer_Group', owner, 'relays', { name: stampName(context.installation, `${owner}/relays`) }),
+    ...admissionRows(context, world, vpc, logicalSwitch),
+    ...aliasRoutes(context, world, vpc),
+  ];
+}
+
+/** A node does not know which Service a relay port belongs to, so these ACLs keep each client to the Services that are shared with it. */
+function admissionRows(context: Northbound, world: World<Inputs>, vpc: string, logicalSwitch: Uuid): readonly Row[] {
+  const owner = `Vpc/${vpc}`;
+  const selectors = clientSelectorsOf(entriesOf(world.get('Vpc', vpc)?.spec, 'sharedServices'));
+  const relaysFor = (selector: string) =>
+    [...world.derive(sharedRelays, vpc)].flatMap(([key, relays]) =>
+      clientSelectorsOf(entriesFor(world, vpc, 'sharedServices', key)).includes(selector) ? relays : [],
+    );
+  return families.flatMap((family) => {
+    const toRelays = `${ipOf(family)}.dst == ${sharedRelayAddresses[family]}`;
+    const admitted = selectors.flatMap((selector) => {
+      // If all Services have the same clients, the ACL need not change with the endpoints.
+      const relays = selectors.length === 1 ? undefined : relaysFor(selector).filter((each) => each.family === family);
+      if (relays?.length === 0) return [];
+      const key = `services/clients/${nameHash(selector)}/${family}`;
+      const name = groupName(uuidOf(context, 'Address_Set', owner, key));
+      const clients = world.derive(selectedClients, selector).filter((each) => each.family === family);
+      const match = `${ipOf(family)}.src == $${name} && ${toRelays}${relays ? ` && ${toRelayPorts(relays)}` : ''}`;
+      const columns = { ...aclPlaces.sharedClients, direction: 'from-lport', action: 'allow-related', match };
+      return [
+        row(context, 'Address_Set', owner, key, { name, addresses: new Set(clients.map(({ alias }) => alias)) }),
+        row(context, 'ACL', owner, key, columns, logicalSwitch),
+      ];
+    });
+    const others = { ...aclPlaces.otherSharedClients, direction: 'from-lport', action: 'drop', match: toRelays };
+    return [...admitted, row(context, 'ACL', owner, `services/others/${family}`, others, logicalSwitch)];
+  });
+}
+
+/** OVN prefers the route with the longest prefix, also one by source. If a static route could take the replies, each client needs a route of its own. */
+function aliasRoutes(context: Northbound, world: World<Inputs>, vpc: string): readonly Row[] {
+  const isContested = world
+    .get('Vpc', vpc)
+    ?.spec.staticRoutes?.some(
+      ({ destination }) =>
+        destination === undefined || families.some((family) => isWithin(destination, clientAliasRanges[family])),
+    );
+  return (isContested ? world.derive(clientsOfVpc, vpc) : []).flatMap(({ node, family, alias }) => {
+    const nexthop = world.derive(serviceLinkPorts, vpc).get(node)?.[family];
+    if (nexthop === undefined) return [];
+    const columns = { ip_prefix: asNetwork(alias), nexthop, policy: 'dst-ip' };
+    return [
+      row(
+        context,
+        'Logical_Router_Static_Route',
+        `Vpc/${vpc}`,
+        `services/client/${alias}`,
+        columns,
+        routerOf(context, vpc),
+      ),
+    ];
+  });
+}

@@ -1,0 +1,57 @@
+/** The entries with which a Vpc offers its own Services: by name, or by label. */
+import type { LabelSelector, VpcSpec } from '../api/index.ts';
+import type { World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+import { servicesOfNamespace } from './indexes.ts';
+import { selects } from './kubernetes/selector.ts';
+import { keyOf } from './meta.ts';
+
+/** The fields in which a private Vpc names its own Services. */
+export const serviceLists = ['servicesForNodes', 'exposedServices', 'sharedServices'] as const;
+export type ServiceList = (typeof serviceLists)[number];
+
+/** The field that adds Services to a list by their labels, in Vpcs and VpcClaims. */
+export const selectorFields = {
+  exposedServices: 'exposedServiceSelectors',
+  sharedServices: 'sharedServiceSelectors',
+} as const;
+
+/** An entry has either a name or a selector. */
+export interface ServiceEntry {
+  readonly namespace: string;
+  readonly name?: string;
+  readonly serviceSelector?: LabelSelector;
+  /** The clients of a shared Service. */
+  readonly namespaceSelector?: LabelSelector;
+}
+
+/** The entries of a list, and those of its field with selectors. */
+export const entriesOf = (spec: VpcSpec | undefined, field: ServiceList): readonly ServiceEntry[] => [
+  ...(spec?.[field] ?? []),
+  ...(field === 'servicesForNodes' ? [] : (spec?.[selectorFields[field]] ?? [])),
+];
+
+function covers(world: World<Inputs>, { namespace, name, serviceSelector }: ServiceEntry, key: string): boolean {
+  if (name !== undefined) return keyOf({ namespace, name }) === key;
+  const service = world.get('Service', key);
+  return service?.meta.namespace === namespace && selects(serviceSelector, service.labels);
+}
+
+/** The entries of a Vpc that name or select a Service. */
+export const entriesFor = (
+  world: World<Inputs>,
+  vpc: string,
+  field: ServiceList,
+  key: string,
+): readonly ServiceEntry[] =>
+  entriesOf(world.get('Vpc', vpc)?.spec, field).filter((entry) => covers(world, entry, key));
+
+/** The keys of the Services that the entries of a Vpc name or select, whether or not the Vpc can offer them. */
+export function requestedServices(world: World<Inputs>, vpc: string, field: ServiceList): readonly string[] {
+  const keys = entriesOf(world.get('Vpc', vpc)?.spec, field).flatMap((entry) => {
+    const { namespace, name } = entry;
+    if (name !== undefined) return [keyOf({ namespace, name })];
+    return world.list(servicesOfNamespace, namespace).filter((key) => covers(world, entry, key));
+  });
+  return [...new Set(keys)];
+}
