@@ -94,6 +94,13 @@ const table = {
     before: 'If pods need an address in that range, list their node-local destinations in spec.nodeLocalCidrs instead.',
     matters: ({ spec }) => roleHas(roleIn(spec), 'nodeAttachment') && spec.nodeLocalCidrs === undefined,
   },
+  publicServices: {
+    since: '0.4.2',
+    old: "Nodes drop what a private Vpc sends through them to the load balancer addresses and externalIPs of other Vpcs' Services.",
+    new: 'Nodes forward these connections as those of an external client.',
+    before:
+      'If only a firewall outside the cluster protects such an address, set loadBalancerSourceRanges in its Service. "subnetes plan" shows the Services that open.',
+  },
 } as const satisfies Readonly<Record<string, Switch>>;
 
 /** The name of a switch. Users write it in `spec.compatibility`, so it never changes. */

@@ -48,6 +48,9 @@ export const clientAliasRouter = { ipv4: '240.0.0.1/4', ipv6: 'fdc7:9b1e:5ad2:7:
 /** The address on every service link at which OVN translates the relay ports of shared Services. */
 export const sharedRelayAddresses = { ipv4: '169.254.129.2', ipv6: 'fdc7:9b1e:5ad2:1::100' } as const;
 
+/** The source addresses of tenants at the external addresses of Services that see their clients. The IPv4 range is for benchmarks (RFC 2544). */
+export const tenantSourceRanges = { ipv4: '198.19.96.0/19', ipv6: 'fdc7:9b1e:5ad2:b::/64' } as const;
+
 /** These contain the links between routers and nodes, and the source of a pod's packets to itself. */
 export const linkLocalAndInternal: readonly string[] = [
   '169.254.0.0/16',

@@ -29,6 +29,7 @@ import { ceilingsKernel, ceilingsNote } from './qos/ceilings.ts';
 import { routedRoutesKernel } from './routed/routes.ts';
 import { routedUplinksKernel } from './routed/uplinks.ts';
 import { servicesKernel } from './services/kernel.ts';
+import { publicPorts } from './services/node-services.ts';
 import { replyPathsKernel } from './services/reply-paths.ts';
 import { unservedAddressesKernel } from './services/unserved-addresses.ts';
 import { addressChecksKernel } from './uplinks/address-checks.ts';
@@ -65,7 +66,7 @@ export const kernelFeatures: readonly KernelFeature[] = [
   { name: 'forged-tunnels', kernel: foreignPodsKernel },
   { name: 'tunnels', kernel: tunnelsKernel, isLocal: true },
   { name: 'attachments', kernel: attachmentsKernel },
-  { name: 'node-links', kernel: nodeLinksKernel },
+  { name: 'node-links', kernel: (world, node) => nodeLinksKernel(world, node, () => world.derive(publicPorts, node)) },
   { name: 'fallback-route', kernel: fallbackKernel },
   { name: hybridOwner, kernel: hybridKernel },
   { name: 'firewall', kernel: firewallKernel, reportsItself: true },

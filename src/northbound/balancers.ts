@@ -1,14 +1,14 @@
 /** What the load balancers of Services and of host ports have in common. */
 import type { Inputs } from '../model/facts.ts';
 import type { Protocol } from '../model/kubernetes/kubernetes.ts';
+import type { Family } from '../net/address.ts';
 import { hairpinAddresses } from '../net/internal-ranges.ts';
 import { hostPort } from '../net/text.ts';
 import type { Uuid } from '../ovsdb/index.ts';
 import type { Contribution, Output, Owner, Row } from '../reconcile/output.ts';
 import type { World } from '../store/store.ts';
-import { hasStrictDoors } from '../topology/addressing/enforcement.ts';
-import type { NodeDoor } from '../topology/services/node-doors.ts';
-import { type Columns, loadBalancerGroupOf, map, type Northbound, row, uuidOf } from './rows.ts';
+import { hasNodeDoors, type NodeDoor } from '../topology/services/node-doors.ts';
+import { type Columns, groupName, loadBalancerGroupOf, map, type Northbound, row, uuidOf } from './rows.ts';
 
 /**
  * `reject`: refuse connections if there is no endpoint. `ct_flush`: a client that keeps sending UDP from one port gets
@@ -32,7 +32,7 @@ const doorGroupOf = (context: Northbound, vpc: string): Uuid =>
 
 /** `load_balancer_group` of a switch whose pods reach the nodes through the Vpc's router. */
 export const balancerGroupsOfPods = (context: Northbound, world: World<Inputs>, vpc: string): ReadonlySet<Uuid> =>
-  new Set([loadBalancerGroupOf(context, vpc), ...(hasStrictDoors(world, vpc) ? [doorGroupOf(context, vpc)] : [])]);
+  new Set([loadBalancerGroupOf(context, vpc), ...(world.derive(hasNodeDoors, vpc) ? [doorGroupOf(context, vpc)] : [])]);
 
 /** One load balancer for each protocol of some doors. @param columnsOf its name and options */
 export function doorOutput(
@@ -63,3 +63,7 @@ export const inDoorGroup = (context: Northbound, vpc: string, rows: readonly Row
     column: 'load_balancer',
     element: uuid,
   }));
+
+/** The template variable in which each node has its own address of a family. */
+export const ownAddressVariable = (context: Northbound, family: Family): string =>
+  groupName(uuidOf(context, 'Chassis_Template_Var', 'NodeAccess/', family));

@@ -7,8 +7,10 @@ import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { exposingNodes } from '../topology/addressing/service-links.ts';
 import { egressOfInterface } from '../topology/egress/egress-paths.ts';
 import { listingVpcOf } from '../topology/services/offered-services.ts';
+import { unreachableEndpoints } from '../topology/services/service-vpcs.ts';
 import { clientNamespacesOf } from '../topology/services/shared-services.ts';
 import { ipsOfPod } from './private-cloud.ts';
+import { accessOfTenants } from './public-services.ts';
 
 /**
  * How clients outside of its Vpc reach a Service, as phrases that follow "is reached".
@@ -23,6 +25,9 @@ export function openingsOfService(world: World<Inputs>, key: string, namesNodes 
   return [
     ...(nodes?.map((node) => `from outside through node ${node}`) ?? ['from outside through the nodes']),
     ...namespaces.map((namespace) => `from namespace ${namespace} in Vpc default`),
+    ...[...world.derive(accessOfTenants, key)].flatMap(([address, access]) =>
+      typeof access === 'string' ? `from private Vpcs through ${address}` : [],
+    ),
   ];
 }
 
@@ -44,4 +49,12 @@ function privateRangesOfInterface(world: World<Inputs>, ip: string): readonly st
         through === 'node' || gateways.some(({ name }) => world.get('Gateway', name)?.spec.external.nodeAddress),
     );
   return usesNode ? (vpc.spec.allowedPrivateCidrs ?? []) : undefined;
+}
+
+/** Sentences about the first endpoint outside that the private Vpc of a Service does not reach. */
+export function unreachableEndpointNote(world: World<Inputs>, key: string): string | undefined {
+  const [first] = unreachableEndpoints(world, key);
+  return (
+    first && `Pods of Vpc ${first.vpc} do not reach the endpoint ${first.address} of Service ${key}. ${first.cause}`
+  );
 }

@@ -6,6 +6,7 @@ import { isPhysical } from '../model/addressing/physical.ts';
 import { selects } from '../model/kubernetes/selector.ts';
 import { keyOf } from '../model/meta.ts';
 import { entriesFor, entriesOf, requestedServices, selectorFields } from '../model/service-entries.ts';
+import { tenantSourceRanges } from '../net/internal-ranges.ts';
 import { addressIn, mentionsIn } from '../preview/plan/reach-probes.ts';
 import { partyPodOf, policyVerdict } from '../preview/policy-verdict.ts';
 import { cloudUseOf } from '../preview/private-cloud.ts';
@@ -13,7 +14,7 @@ import type { Simulation } from '../preview/simulation.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { attachmentsFor } from '../topology/attachments/attachments.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
-import { listedServices } from '../topology/services/cluster-services.ts';
+import { listedServices } from '../topology/services/listed-services.ts';
 
 const specOf = ({ objects }: Simulation, key: string): ServiceSpec => objects.get(`Service/${key}`)?.spec ?? {};
 
@@ -142,7 +143,10 @@ export function detourBetween(
   if (floating === undefined && service === undefined) return undefined;
   // The server sees such a client under an address that belongs to no pod.
   const to = { address: '', pod: partyPodOf(world, world.get('Pod', server.key)!) };
-  const blocks = [{ cidr: '0.0.0.0/0' }, ...mentionsIn(world, to.pod, 'ingress').flatMap((rule) => rule.blocks)];
+  const blocks = [
+    ...['0.0.0.0/0', ...Object.values(tenantSourceRanges)].map((cidr) => ({ cidr })),
+    ...mentionsIn(world, to.pod, 'ingress').flatMap((rule) => rule.blocks),
+  ];
   const admits = (address: string): boolean =>
     policyVerdict(world, 'ingress', { from: { address }, to, protocol: traffic.protocol, port: traffic.port })
       .isAllowed;

@@ -12,6 +12,7 @@ import { acceptedSubnetsOf } from '../topology/addressing/subnets.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import { gatewayWay } from '../topology/egress/gateways.ts';
 import { closedUdpPorts, whyClosed } from '../topology/egress/open-destinations.ts';
+import { holds } from '../topology/services/pool-selection.ts';
 import { podOfUnknownAddress } from './chosen-addresses.ts';
 import { attachmentBetween, serviceBetween, unfollowedFloatingAddress } from './other-paths.ts';
 
@@ -90,10 +91,15 @@ const usualServiceRanges = ['10.96.0.0/12', 'fd00:10:96::/112', '10.43.0.0/16'];
 function checkIsNoService({ world, objects }: Simulation, address: string): void {
   const service = world.all('Service').find((key) => {
     const { clusterIPs, externalIPs, loadBalancerIP } = objects.get(`Service/${key}`)!.spec ?? {};
-    return [clusterIPs, externalIPs, loadBalancerIP].flat().includes(address);
+    return [clusterIPs, externalIPs, loadBalancerIP, world.get('Service', key)!.ingress].flat().includes(address);
   });
   if (service)
     undecidable(`${address} is an address of Service ${service}. Pass its workload and the port of the pods`);
+  const pool = world.all('LoadBalancerIPPool').find((name) => holds([world.get('LoadBalancerIPPool', name)!], address));
+  if (pool)
+    undecidable(
+      `LoadBalancerIPPool ${pool} may give ${address} to a Service. Pass its workload and the port of the pods`,
+    );
   const { serviceCidrs = [] } = world.get('NetworkConfig', defaultName)?.spec ?? {};
   if (isIn(serviceCidrs.length > 0 ? serviceCidrs : usualServiceRanges, address))
     undecidable(

@@ -9,7 +9,7 @@ import {
   kinds,
   systemNamespace,
 } from '../../../src/api/index.ts';
-import { answerOf, type PacketAnswer, packetAnswer } from '../../../src/explain/trace/answer.ts';
+import { answerOf, type PassAnswer, packetAnswer } from '../../../src/explain/trace/answer.ts';
 import { doorAnswer } from '../../../src/explain/trace/door-answer.ts';
 import { doorQuestion } from '../../../src/explain/trace/doors.ts';
 import { readOvnTrace } from '../../../src/explain/trace/ovn-trace.ts';
@@ -102,7 +102,7 @@ export class Inspections {
     }
   }
 
-  async #trace(namespace: string, packet: Packet): Promise<PacketAnswer> {
+  async #trace(namespace: string, packet: Packet): Promise<PassAnswer> {
     const { world } = this.#context.store;
     const { northbound, southbound, southboundAccess, installation } = this.#databases;
     const node = {

@@ -3,7 +3,8 @@
 import type { Inputs } from '../../model/facts.ts';
 import { hasFeature } from '../../model/role.ts';
 import { firstNames } from '../../model/verdict.ts';
-import { openingsOfService, privateRangesOfPod } from '../../preview/through-nodes.ts';
+import { accessOfTenants } from '../../preview/public-services.ts';
+import { openingsOfService, privateRangesOfPod, unreachableEndpointNote } from '../../preview/through-nodes.ts';
 import type { World } from '../../store/store.ts';
 import { isOnGateway } from '../../topology/services/answer-paths.ts';
 import { whySkipped } from '../../topology/services/offered-services.ts';
@@ -33,6 +34,15 @@ function podNote(world: World<Inputs>, key: string): string | undefined {
 }
 
 function serviceNote(world: World<Inputs>, key: string): string | undefined {
+  const [closed] = [...world.derive(accessOfTenants, key)].flatMap(([address, access]) =>
+    typeof access === 'string'
+      ? []
+      : `Private Vpcs do not reach ${address} through the nodes, because ${access.cause}.`,
+  );
+  return [openingsNote(world, key), closed, unreachableEndpointNote(world, key)].filter(Boolean).join(' ') || undefined;
+}
+
+function openingsNote(world: World<Inputs>, key: string): string | undefined {
   const openings = openingsOfService(world, key);
   if (nodesServing(world, key)?.length === 0)
     return 'The NodePorts do not answer, because exposedNodeSelector of the Vpc selects no node. The network admin must label a node.';

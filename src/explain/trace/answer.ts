@@ -18,12 +18,16 @@ import { forwarderOf } from './ends.ts';
 import { Names } from './names.ts';
 import type { OvnTrace, Step } from './ovn-trace.ts';
 import type { Packet } from './packet.ts';
+import { atPublicAddress, type Onward } from './public-services.ts';
 import { aclsBehind, type Rows } from './rows.ts';
 import { type Decider, type Ending, onPort, podOfPort, type Story, trafficOf } from './story.ts';
-import { closedByNode, namedBackends, sharedPacket } from './through-nodes.ts';
+import { closedByNode, namedBackends, sharedPacket, withoutReachableEndpoint } from './through-nodes.ts';
 
 /** The answer to a question about a packet. */
 export type PacketAnswer = Required<Pick<InspectionStatus, 'answer' | 'verdict' | 'decidedBy' | 'hops'>>;
+
+/** The answer about one pass through OVN, and the packet with which a node begins the next. */
+export type PassAnswer = PacketAnswer & { readonly onward?: Onward };
 
 /** The last step of the way. */
 const outcomes = { Delivered: 'delivered', Left: 'leaves here', Dropped: 'dropped', Rejected: 'refused' } as const;
@@ -35,10 +39,13 @@ export function answerOf(
   packet: Packet,
   trace: OvnTrace,
   rows: Rows,
-): PacketAnswer {
+): PassAnswer {
   const story = { world, packet, trace, rows, names: new Names(world, namespace) };
-  const { verdict, text, by } = endingOf(story);
+  const inOvn = endingOf(story);
+  const atNode = inOvn.verdict === 'Left' ? atPublicAddress(story) : undefined;
+  const { verdict, text, by } = atNode && 'verdict' in atNode ? atNode : inOvn;
   return {
+    ...(atNode && 'packet' in atNode && { onward: atNode }),
     verdict,
     answer: text,
     decidedBy: by.slice(0, 16).map(([kind, key]) => story.names.decider(kind, key)),
@@ -47,16 +54,17 @@ export function answerOf(
 }
 
 /**
- * The answer about a packet that starts in OVN. A packet to a shared Service passes OVN twice: in the client's Vpc, and in that of the Service.
+ * The answer about a packet that starts in OVN. A packet to a shared Service, or from a private Vpc to an external address of a Service, passes OVN twice: in the client's Vpc, and in that of the Service.
  * @param trace follows one packet through OVN
  */
 export async function packetAnswer(
   world: World<Inputs>,
   namespace: string,
   packet: Packet,
-  trace: (packet: Packet) => Promise<PacketAnswer>,
+  trace: (packet: Packet) => Promise<PassAnswer>,
 ): Promise<PacketAnswer> {
-  const first = await trace(packet);
+  const { onward, ...first } = await trace(packet);
+  if (onward) return continued(first, onward, await trace(onward.packet));
   const names = new Names(world, namespace);
   const next = first.verdict === 'Left' ? sharedPacket(world, packet, names) : undefined;
   if (!next) return first;
@@ -69,6 +77,23 @@ export async function packetAnswer(
     };
   const second = await trace(next);
   return { ...second, hops: [...first.hops, ...second.hops].slice(-64) };
+}
+
+/** A tenant learns of another's Service only what a packet would show. */
+function continued(
+  first: PacketAnswer,
+  { forwarding, isKnown }: Onward,
+  { verdict, answer, decidedBy, hops }: PacketAnswer,
+): PacketAnswer {
+  if (isKnown)
+    return {
+      verdict,
+      decidedBy,
+      answer: `${forwarding} ${answer}`.slice(0, 1024),
+      hops: [...first.hops, ...hops].slice(-64),
+    };
+  const outcome = verdict === 'Delivered' ? 'The packet arrives.' : "The Service's network does not admit the packet.";
+  return { ...first, verdict, decidedBy: [], answer: `${forwarding} ${outcome}` };
 }
 
 function endingOf(story: Story): Ending {
@@ -94,7 +119,8 @@ function endingOf(story: Story): Ending {
   if (across) return leftCluster(story, across);
   const beforeOverlay = hybridDrop(story);
   if (beforeOverlay) return beforeOverlay;
-  if (trace.ending.kind !== 'output') return asksOutside(story) ? leftOutside(story, 'localnet') : dropReason(story);
+  if (trace.ending.kind !== 'output')
+    return asksOutside(story) ? leftOutside(story, 'localnet') : (withoutReachableEndpoint(story) ?? dropReason(story));
   const closed = closedByNode(story);
   if (closed) return closed;
   const { port, type } = trace.ending;

@@ -36,7 +36,7 @@ import { additionalIpsOfPod, isUnrequested } from '../../topology/attachments/at
 import { nodesThroughVpc, rangesIntoVpc } from '../../topology/egress/ranges-into-vpc.ts';
 import { clusterName } from '../../topology/peerings/remote.ts';
 import type { GatewayServing } from '../../topology/services/gateway-services.ts';
-import { doorAddresses } from '../../topology/services/node-doors.ts';
+import { doorAddresses, exposedAtNodePort } from '../../topology/services/node-doors.ts';
 import { offeredServices } from '../../topology/services/offered-services.ts';
 import { type AgreedPeering, peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { behindNodePort, type End, endAt, forwarderOf, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
@@ -100,13 +100,17 @@ export function packetOf(
   const entry = entryOf(world, vpc, end, to);
   if (isFinding(entry)) return entry;
   const door = world.derive(doorAddresses, vpc).get(address);
+  const node = world.get('IP', end.ip ?? to.ip ?? '')?.bound?.node;
+  const key = exposedAtNodePort(world, vpc, node, { address, protocol, port });
   return {
     vpc,
     from: { ...end, address: entry.source },
-    to: (door && behindNodePort(world, door.node, address, protocol, port ?? 0)) ?? to,
+    to:
+      (door && behindNodePort(world, door.node, address, protocol, port ?? 0)) ??
+      (key === undefined ? to : { kind: 'Service', key, address }),
     protocol,
     port,
-    node: world.get('IP', end.ip ?? to.ip ?? '')?.bound?.node,
+    node,
     flow: flowOf(entry, address, protocol, port),
   };
 }

@@ -1,36 +1,74 @@
 /** What nodes do with the packets that enter or leave a private Vpc through them. ovn-trace does not see the nodes' packet filters. */
 
 import type { Inputs } from '../../model/facts.ts';
-import type { Family } from '../../net/address.ts';
+import { type Family, familyOf } from '../../net/address.ts';
 import { internalRanges } from '../../net/internal-ranges.ts';
-import type { Way } from '../../node/services/ways.ts';
-import { appliesSnat } from '../../node/services/ways.ts';
+import { appliesSnat, type Target, type Way } from '../../node/services/ways.ts';
 import type { World } from '../../store/store.ts';
 import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 import { closedUdpPorts, whyClosed } from '../../topology/egress/open-destinations.ts';
+import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { listingVpcOf } from '../../topology/services/offered-services.ts';
 import { relaysOf } from '../../topology/services/relay-ports.ts';
-import { type Backend, nearest, serviceRoutes } from '../../topology/services/services.ts';
+import { serviceInVpcs, unreachableEndpoints } from '../../topology/services/service-vpcs.ts';
+import { type Backend, isInVpc, nearest, serviceRoutes } from '../../topology/services/services.ts';
 import { clientsOfService, sharedInDefaultVpc, sharedRelays } from '../../topology/services/shared-services.ts';
 import { type End, endAt } from './ends.ts';
 import type { Names } from './names.ts';
 import { type Packet, relayedPacket } from './packet.ts';
 import type { Ending, Story } from './story.ts';
 
-/** The ending of a packet that the node drops behind a node link or a Gateway's link; `undefined` if the node forwards it. */
-export function closedByNode({
+/** The destinations that a packet can have when it ends in a node link or a Gateway's link; none for one of `clusterServices`. */
+export function targetsBehindLink({
   world,
   packet: { vpc, to, protocol, port = 0 },
   trace: { ending },
-}: Story): Ending | undefined {
-  if (ending.kind !== 'output' || ending.type !== 'localport' || to.kind === 'Service') return undefined;
-  const isTunnel = protocol === 'UDP' && closedUdpPorts.includes(port);
-  const why = isTunnel
+}: Story): readonly Target[] {
+  if (ending.kind !== 'output' || ending.type !== 'localport') return [];
+  if (to.kind !== 'Service') return [{ address: to.address, port }];
+  if (world.derive(clusterServices, vpc).some(({ addresses }) => addresses.includes(to.address))) return [];
+  const routes = world.derive(serviceInVpcs, to.key ?? '').find((each) => each.vpc === vpc)?.routes;
+  const route = routes?.find(
+    (each) => each.family === familyOf(to.address) && each.protocol === protocol && each.port === port,
+  );
+  const outside = route?.cluster.filter(({ address }) => !isInVpc(world, vpc, address)) ?? [];
+  return outside.length > 0 ? outside : [{ address: to.address, port }];
+}
+
+/** Why the link drops a packet to one of these, as sentences. */
+export const whyClosedByNode = (
+  { world, packet: { vpc, protocol } }: Story,
+  { address, port }: Target,
+): string | undefined =>
+  protocol === 'UDP' && closedUdpPorts.includes(port)
     ? `UDP port ${port} is a tunnel port, so it is always closed.`
-    : whyClosed(world, vpc, to.address);
-  return why === undefined
-    ? undefined
-    : { verdict: 'Dropped', text: `Dropped by the node: ${why}`, by: [['Vpc', vpc]] };
+    : whyClosed(world, vpc, address);
+
+/** The ending of a packet that the node drops behind a node link or a Gateway's link; `undefined` if the node forwards it. */
+export function closedByNode(story: Story): Ending | undefined {
+  const causes = targetsBehindLink(story).map((target) => whyClosedByNode(story, target));
+  if (causes.length === 0 || causes.includes(undefined)) return undefined;
+  return { verdict: 'Dropped', text: `Dropped by the node: ${causes[0]}`, by: [['Vpc', story.packet.vpc]] };
+}
+
+/** The ending of a packet to a Service whose endpoints are all outside and out of the Vpc's reach. */
+export function withoutReachableEndpoint({ world, names, packet: { vpc, to } }: Story): Ending | undefined {
+  const key = world.all('Service').find((each) => world.get('Service', each)?.clusterIPs.includes(to.address));
+  if (
+    key === undefined ||
+    to.kind === 'Pod' ||
+    !names.knows('Service', key) ||
+    world.derive(serviceInVpcs, key).some((each) => each.vpc === vpc)
+  )
+    return undefined;
+  const endpoint = unreachableEndpoints(world, key).find((each) => each.vpc === vpc);
+  return (
+    endpoint && {
+      verdict: 'Dropped',
+      text: `Dropped: ${names.of('Vpc', vpc)} reaches no endpoint of Service ${key}. ${endpoint.cause}`,
+      by: [['Vpc', vpc]],
+    }
+  );
 }
 
 /** The endpoints among which OVN chooses for a ClusterIP on a node. */

@@ -15,9 +15,9 @@ import { nothing, type Translation } from '../../reconcile/output.ts';
 import { stampName } from '../../reconcile/ownership.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
 import { configOf, hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
 import { istioProbeSources, nodeLocalRanges } from '../../topology/egress/node-local.ts';
+import { hasNodeDoors } from '../../topology/services/node-doors.ts';
 
 /** So many nodes share an ACL on average, at most. All nodes read an ACL again when one of its nodes changes. */
 const NODES_OF_ACL = 128;
@@ -45,7 +45,7 @@ export function northbound(context: Northbound, world: World<Inputs>, vpc: strin
     const columns = { direction: 'to-lport', match, action: 'allow-related' };
     rows.push(aclInGroup(context, owner, 'mesh', switchesOf(context, vpc), aclPlaces.meshProbes, columns));
   }
-  if (hasStrictDoors(world, vpc))
+  if (world.derive(hasNodeDoors, vpc))
     rows.push(row(context, 'Load_Balancer_Group', owner, '', { name: stampName(context.installation, owner) }));
   return { resolved: true, output: { rows: observed(context, world, owner, vpc, rows), contributions: [] } };
 }

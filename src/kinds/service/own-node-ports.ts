@@ -1,16 +1,18 @@
 /**
  * `externalTrafficPolicy: Local` on a node without an endpoint: its own pods get any endpoint at its node ports, as with kube-proxy. The pods of
  * other nodes must not, so the address of each entry is a template variable that only its node has. All Services share these variables.
+ *
+ * Past the limit of entries, a private Vpc has one entry for each node port, with a variable in which every node has its own address.
  */
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { hostPort } from '../../net/text.ts';
-import { inDoorGroup } from '../../northbound/balancers.ts';
+import { inDoorGroup, ownAddressVariable } from '../../northbound/balancers.ts';
 import { groupName, type Northbound, row, uuidOf, variablesOf } from '../../northbound/rows.ts';
 import { nothing, type Output } from '../../reconcile/output.ts';
 import { getOrCreate } from '../../store/get-or-create.ts';
 import type { World } from '../../store/store.ts';
-import { doorAddresses, isPastDoorLimit } from '../../topology/services/node-doors.ts';
+import { isAtOwnNodeOnly, isExposedBy, nodePortAddresses, privateVpcs } from '../../topology/services/node-doors.ts';
 import type { ServiceInVpc } from '../../topology/services/service-vpcs.ts';
 import type { ServiceRoute } from '../../topology/services/services.ts';
 import { templateColumns } from './affinity.ts';
@@ -23,17 +25,21 @@ export function ownNodePortOutput(
   service: ServiceFacts,
   { vpc, routes }: ServiceInVpc,
 ): Output {
-  const exposed = service.externalLocal ? routes.filter(({ nodePort }) => nodePort !== undefined) : [];
-  if (exposed.length === 0 || world.derive(isPastDoorLimit, key, vpc)) return nothing;
-  const doors = [...world.derive(doorAddresses, vpc)].map(([address, at]) => ({
+  const isOwnOnly = ({ family }: ServiceRoute): boolean => isAtOwnNodeOnly(world, key, vpc, family);
+  const exposed = routes.filter((route) => route.nodePort !== undefined && (service.externalLocal || isOwnOnly(route)));
+  if (exposed.length === 0) return nothing;
+  const scope = isExposedBy(world, key, vpc) ? privateVpcs : vpc;
+  const doors = [...nodePortAddresses(world, key, vpc)].map(([address, at]) => ({
     ...at,
     address,
-    variable: groupName(uuidOf(context, 'Chassis_Template_Var', `NodeAccess/${vpc}`, address)),
+    variable: groupName(uuidOf(context, 'Chassis_Template_Var', `NodeAccess/${scope}`, address)),
   }));
-  if (doors.length === 0) return nothing;
-  const entriesOf = ({ family, nodePort, cluster, local }: ServiceRoute): readonly [string, string][] => {
+  if (doors.length === 0 && !exposed.some(isOwnOnly)) return nothing;
+  const entriesOf = (route: ServiceRoute): readonly [string, string][] => {
+    const { family, nodePort, cluster, local } = route;
     const serving = new Set(local.map(({ node }) => node));
     const backends = cluster.map(({ address, port }) => hostPort(address, port)).join(',');
+    if (backends !== '' && isOwnOnly(route)) return [[`^${ownAddressVariable(context, family)}:${nodePort}`, backends]];
     return doors
       .filter((door) => backends !== '' && door.family === family && !serving.has(door.node))
       .map(({ variable }) => [`^${variable}:${nodePort}`, backends]);

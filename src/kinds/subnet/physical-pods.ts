@@ -97,6 +97,7 @@ export function physicalPodRows(
 
 /** Whether the pods reach every address of a node through the Vpc's router. A translated packet would get lost on the physical network. */
 function routesToAllNodes(world: World<Inputs>, { meta, spec }: Inputs['Subnet'], vpc: string): boolean {
+  if (!world.derive(hasNodePorts, vpc)) return false;
   const routed = new Set(nodesThroughVpc(world, vpc, meta.name));
   const addresses = [...world.derive(doorAddresses, vpc).keys()];
   return spec.dhcp.mode === 'Disabled' && addresses.every((address) => routed.has(asNetwork(address)));

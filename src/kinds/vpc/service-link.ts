@@ -28,6 +28,7 @@ import { hasWayOut } from '../../topology/egress/egress.ts';
 import { routerPriority } from '../../topology/egress/priorities.ts';
 import { canShare, offeredServices, servicesInEffect } from '../../topology/services/offered-services.ts';
 import { clientsOfVpc } from '../../topology/services/shared-services.ts';
+import { tenantRouterCidrs, tenantSources } from '../../topology/services/tenant-sources.ts';
 import { sharingRows } from './shared-services.ts';
 
 /** The rows; none without a link. */
@@ -42,7 +43,11 @@ export function serviceLinkRows(context: Northbound, world: World<Inputs>, vpc: 
     name: `${name}/router`,
     mac: serviceLinkRouter.mac,
     ...sizeCheckTowardsNodes(world, vpc),
-    networks: new Set([...serviceLinkCidrs(serviceLinkRouter), ...(isSharing ? Object.values(clientAliasRouter) : [])]),
+    networks: new Set([
+      ...serviceLinkCidrs(serviceLinkRouter),
+      ...tenantRouterCidrs(world, vpc),
+      ...(isSharing ? Object.values(clientAliasRouter) : []),
+    ]),
   };
   const switchPort = {
     name: `${name}/switch`,
@@ -72,7 +77,9 @@ export function serviceLinkRows(context: Northbound, world: World<Inputs>, vpc: 
     ...[...world.derive(serviceLinkPorts, vpc)].map(([node, { mac, ipv4, ipv6 }]) => {
       const columns = {
         name: serviceLinkPortName(vpc, node),
-        addresses: new Set([[mac, ipv4, ipv6, ...(aliases.get(node) ?? [])].join(' ')]),
+        addresses: new Set([
+          [mac, ipv4, ipv6, ...tenantSources(world, vpc, [ipv4, ipv6]), ...(aliases.get(node) ?? [])].join(' '),
+        ]),
         options: map({ 'requested-chassis': world.derive(chassisOfNode, node) }),
       };
       return row(context, 'Logical_Switch_Port', owner, `services/node/${node}`, columns, logicalSwitch);

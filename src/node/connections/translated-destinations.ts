@@ -5,9 +5,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { type ByService, byService } from '../../model/service-shards.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
-import { hasStrictDoors } from '../../topology/addressing/enforcement.ts';
 import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
+import { hasNodeDoors } from '../../topology/services/node-doors.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService, isForwarded } from '../../topology/services/services.ts';
 import { floatingInto } from '../egress/floating-addresses.ts';
@@ -62,7 +62,7 @@ const ofService: Derivation<Inputs, readonly string[]> = {
       return service.ports.flatMap(({ protocol, port, nodePort }) => [
         ...addresses.map((address) => portKey(vpc, address, protocol, port)),
         // A node resets a TCP connection to a closed port, which ends its entry.
-        ...(nodePort && protocol === 'UDP' && hasStrictDoors(world, vpc)
+        ...(nodePort && protocol === 'UDP' && world.derive(hasNodeDoors, vpc)
           ? [portKey(vpc, anyNode, protocol, nodePort)]
           : []),
       ]);

@@ -6,7 +6,9 @@
 import { cables, chain, ipOf, quoted, set } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
 import { REPLY_MARK } from '../../kernel/reply-flows.ts';
+import { formatCidr } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
+import { tenantRangesOnNodes } from '../../topology/services/tenant-sources.ts';
 import type { AgentInputs } from '../facts.ts';
 import { forgedTunnelRules } from './forged-tunnels.ts';
 import { forwardedClientChains } from './forwarded-clients.ts';
@@ -17,9 +19,19 @@ export function egressKernel(world: World<AgentInputs>, node: string): readonly 
   const egress = world.derive(nodeEgress, node);
   if (!egress) return undefined;
   const { interfaces } = egress;
+  // Replies to tenants have their real destination by now. A pod without egress must not leave through the route for these replies.
+  const toTenants = world
+    .derive(tenantRangesOnNodes, '')
+    .map((range) => `iifname ${quoted(interfaces)} ${ipOf(range.family)} daddr ${formatCidr(range)} drop`);
   return interfaces.length === 0
     ? []
-    : [egressTableOf(egress, forgedTunnelRules(world, node, interfaces), forwardedClientChains(world, node))];
+    : [
+        egressTableOf(
+          egress,
+          [...forgedTunnelRules(world, node, interfaces), ...toTenants],
+          forwardedClientChains(world, node),
+        ),
+      ];
 }
 
 /** The table. */

@@ -5,11 +5,12 @@
 
 import { ipOf, quoted, set, cables as usualCables } from '../../kernel/nft.ts';
 import { type Table, table } from '../../kernel/objects.ts';
-import type { NamedChain, NamedSet } from '../../kernel/table-content.ts';
+import type { TableContent } from '../../kernel/table-content.ts';
 import { familyOf } from '../../net/address.ts';
 import { hybridDevice } from '../../net/hybrid.ts';
 import type { BalancedPort } from './link-endpoints.ts';
 import type { LinkedPort, NodeLink } from './node-links.ts';
+import { publicChains } from './public-ports.ts';
 
 /** A link with egress or with relay ports. */
 export interface GuardedLink extends Pick<NodeLink, 'devices' | 'egress' | 'balanced'> {
@@ -24,14 +25,16 @@ const families = ['ipv4', 'ipv6'] as const;
 /**
  * The table. It has named parts, so the counts of connections survive its changes and a restart of the agent.
  * @param interfaces the node's interfaces into attached Vpcs
+ * @param publicParts the sets and chains of public-ports.ts
  */
 export function guardTableOf(
   links: readonly GuardedLink[],
   interfaces: readonly string[],
+  publicParts: TableContent,
   cables: string = usualCables,
 ): Table {
-  const sets = new Map<string, NamedSet>();
-  const chains = new Map<string, NamedChain>();
+  const sets = new Map(publicParts.sets);
+  const chains = new Map(publicParts.chains);
   /** Counts a connection at its first packet. An element keeps the limit with which it was added, so each limit has its own set. */
   const limitRules = (side: 'iif' | 'oif', limit: number | undefined): readonly string[] => {
     if (limit === undefined) return [];
@@ -48,12 +51,12 @@ export function guardTableOf(
     addChain('to', limitRules('oif', limit));
     if (!egress) continue;
     const allowed = [...clusterServiceRules(ports), ...balanced.flatMap(endpointRules)];
-    addChain('input', [...allowed, 'counter drop']);
+    addChain('input', [...allowed, `jump ${publicChains.input}`, ...limitRules('iif', limit)]);
     addChain('from', [
       ...allowed,
       // NodePorts, host ports and load balancer addresses, which the node would forward into other Vpcs.
-      'ct status dnat counter drop',
-      `oifname ${quoted([...interfaces, hybridDevice])} counter drop`,
+      `ct status dnat jump ${publicChains.forward}`,
+      `ct status & dnat == 0 oifname ${quoted([...interfaces, hybridDevice])} counter drop`,
       ...limitRules('iif', limit),
     ]);
   }
@@ -71,7 +74,7 @@ export function guardTableOf(
   });
   return {
     ...table('subnetes-link-guard', []),
-    content: { sets, chains, elements: [] },
+    content: { sets, chains, elements: publicParts.elements },
     needs: 'The kernel needs the module nft_connlimit.',
   };
 }

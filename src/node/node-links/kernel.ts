@@ -20,6 +20,7 @@ import type { World } from '../../store/store.ts';
 import { serviceLinkCidrs, serviceLinkRouter, sharingVpcs } from '../../topology/addressing/service-links.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { connectionLimitOf } from '../../topology/egress/open-destinations.ts';
+import { tenantSources } from '../../topology/services/tenant-sources.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { withNeededForwarding } from '../host/forwarding.ts';
 import { cablesOf } from '../host/link-names.ts';
@@ -35,9 +36,17 @@ import {
   serviceLinks,
   type Wiring,
 } from './node-links.ts';
+import { type PublicPort, publicPortParts } from './public-ports.ts';
 
-/** The objects of all links, by the name of their namespace. */
-export function nodeLinksKernel(world: World<AgentInputs>, node: string): ReadonlyMap<string, readonly KernelObject[]> {
+/**
+ * The objects of all links, by the name of their namespace.
+ * @param publicPorts reads the ports that are open to tenants, which only a node with egress links needs
+ */
+export function nodeLinksKernel(
+  world: World<AgentInputs>,
+  node: string,
+  publicPorts: () => readonly PublicPort[],
+): ReadonlyMap<string, readonly KernelObject[]> {
   const links = world.derive(nodeLinks, node);
   const services = world.derive(serviceLinks, node);
   const gateways = world.derive(gatewayLinks, node);
@@ -59,9 +68,20 @@ export function nodeLinksKernel(world: World<AgentInputs>, node: string): Readon
     ...services.filter(hasRelays),
     ...gateways,
   ]);
+  const sources = [
+    ...attachments.flatMap(({ vpc, interface: name, addresses = [] }) =>
+      tenantSources(world, vpc, addresses).map((address) => ({ devices: `"${name}"`, address })),
+    ),
+    // A node has the same addresses on all service links.
+    ...[...new Set(services.flatMap(({ tenants }) => tenants))].map((address) => ({
+      devices: cablesOf(world),
+      address,
+    })),
+  ];
   const guard = guardTableOf(
     [...guarded].map((each) => ({ ...each, limit: connectionLimitOf(world, each.vpc) })),
     attachments.flatMap((each) => each.interface ?? []),
+    publicPortParts([...links, ...gateways].some(({ egress }) => egress) ? publicPorts() : [], sources),
     cablesOf(world),
   );
   // If the guard can't be written, the reconciler does not go on to the routes of the links that own it.
@@ -139,6 +159,11 @@ function serviceLinkObjects(serviceLink: ServiceLink, isUserspace: boolean, shar
       routes: [
         ...hostRoutes([...offered, ...probes], serviceLinkRouter, insideDevices.vpc),
         ...(hasRelays(serviceLink) ? routesTo(everything, serviceLinkRouter, insideDevices.vpc) : []),
+        ...hostRoutes(
+          serviceLink.tenants.map((address) => ({ address })),
+          cable.node,
+          insideDevices.node,
+        ),
         ...(serviceLink.shared.length > 0 ? routesTo(clientAliasRanges, cable.node, insideDevices.node) : []),
       ],
     }),

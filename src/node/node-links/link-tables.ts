@@ -108,10 +108,10 @@ function ruleIntoOvn(family: Family, sources: string): string {
 }
 
 /** In the namespace of a service link, the node may open connections to the offered, probed and relay ports. The Vpc may only answer. */
-export function serviceTableOf({ offered, probes, exposed, shared, cable }: ServiceLink): Table {
+export function serviceTableOf({ offered, probes, exposed, shared, cable, tenants }: ServiceLink): Table {
   const { vpc, node } = insideDevices;
   const relayed = families.flatMap((family) => [
-    ...relayRules(exposed, family, cable.node[family]),
+    ...relayRules(exposed, family, set([cable.node[family], ...tenants.filter((each) => familyOf(each) === family)])),
     ...shared.flatMap(({ relays, clients }) => {
       const aliases = clients.filter((client) => client.family === family).map(({ alias }) => alias);
       if (aliases.length === 0) return [];
@@ -130,6 +130,7 @@ export function serviceTableOf({ offered, probes, exposed, shared, cable }: Serv
       ...relayed,
     ]),
     ...commonChains([
+      ...tenants.map((address) => `${ipOf(familyOf(address)!)} saddr ${address} return`),
       // The clients of shared Services keep their aliases.
       ...families.map((family) => `${ipOf(family)} saddr ${clientAliasRanges[family]} return`),
       `ct status dnat meta l4proto 6 ct original proto-dst ${portRange('exposedServices')} masquerade to :1024-${firstProbeSourcePort - 1}`,

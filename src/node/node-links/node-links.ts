@@ -44,6 +44,7 @@ import { offeredBy, offeringVpcs } from '../../topology/services/offers-in-statu
 import { type RelayedList, relaysOf } from '../../topology/services/relay-ports.ts';
 import { attachedVpcOf, endpointsOfService, isForwarded } from '../../topology/services/services.ts';
 import { clientsOfService } from '../../topology/services/shared-services.ts';
+import { tenantSources } from '../../topology/services/tenant-sources.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { cablePrefixOf } from '../host/link-names.ts';
 import { interfaceKeys } from '../ownership.ts';
@@ -80,6 +81,8 @@ export interface Wiring {
 export interface ServiceLink extends Wiring {
   /** This node's port in the Vpc. */
   readonly end: LinkEnd;
+  /** The source addresses of other tenants at exposed Services. They get no further SNAT. */
+  readonly tenants: readonly string[];
   /** What the node may use. */
   readonly offered: readonly LinkedPort[];
   /** Probed ports of virtual machines that are migrating to or from this node. */
@@ -267,6 +270,7 @@ const serviceLink: Derivation<AgentInputs, ServiceLink | undefined, [node: strin
       ...wiringOf(world, node, vpc, number),
       probes,
       end: serviceLinkEnd(own),
+      tenants: tenantSources(world, vpc, [serviceLinkEnd(own).ipv4, serviceLinkEnd(own).ipv6]),
       offered: portsOf(world, services),
       exposed: exposedOnNode(world, node, vpc),
       shared: sharedOnNode(world, node, vpc),

@@ -5,7 +5,6 @@
  */
 
 import type { Inputs } from '../../model/facts.ts';
-import { subnetsOfVpc } from '../../model/indexes.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
 import { type Cidr, formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
@@ -13,11 +12,12 @@ import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
 import { exposesOn, serviceLinkRanges } from '../../topology/addressing/service-links.ts';
-import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
+import { rangesUsedIn } from '../../topology/claims/own-ranges.ts';
 import { divertedClients, isOnGateway, keepsClientAddresses } from '../../topology/services/answer-paths.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { currentRelays, throughRelays } from '../../topology/services/relay-ports.ts';
 import { nearest, type ServiceRoute } from '../../topology/services/services.ts';
+import { tenantRangesIn } from '../../topology/services/tenant-sources.ts';
 import { asExposed } from './relayed-routes.ts';
 import { affinityOf, canonical, type Forward, hidden, orDropped, targets } from './ways.ts';
 
@@ -25,19 +25,15 @@ import { affinityOf, canonical, type Forward, hidden, orDropped, targets } from 
 const rangesInside: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
   name: 'rangesInside',
   compute: (world, vpc) =>
-    outermost(
-      parseCidrs([
+    outermost([
+      ...parseCidrs([
         ...linkLocalAndInternal,
         ...serviceLinkRanges(world, vpc),
         ...(configOf(world)?.spec.serviceCidrs ?? []),
-        ...world.list(subnetsOfVpc, vpc).flatMap((name) => world.get('Subnet', name)?.spec.cidrs ?? []),
-        ...(world.derive(reachedByVpc, '').get(vpc) ?? []).flatMap(({ cidrs }) => cidrs),
-        ...(world.get('Vpc', vpc)?.spec.staticRoutes ?? []).flatMap(({ destination }) => destination ?? []),
-        ...(world.get('Vpc', vpc)?.spec.policyRoutes ?? []).flatMap(({ action, destinations = [] }) =>
-          action === 'Reroute' ? destinations : [],
-        ),
-      ]).filter(({ prefix }) => prefix > 0),
-    ),
+      ]),
+      ...world.derive(tenantRangesIn, vpc),
+      ...world.derive(rangesUsedIn, vpc),
+    ]),
 };
 
 /** The forwards of one port of an exposed Service that has endpoints. Its ClusterIP and its `externalIPs` stay inside the Vpc. */

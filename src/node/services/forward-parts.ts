@@ -18,7 +18,7 @@ import { localhost } from './host-ports.ts';
 import type { Affinity, Forward, Target, Way } from './ways.ts';
 
 /** Whose connections a map of doors is for. `all` has the ports that treat `inside` and `outside` alike. */
-export type Side = 'inside' | 'pods' | 'outside' | 'all';
+export type Side = 'inside' | 'pods' | 'links' | 'outside' | 'all';
 
 /** How doors are looked up: by address and port, or by the port alone at the node's own addresses. */
 export interface DoorKind {
@@ -72,6 +72,7 @@ export function partsOf(forward: Forward): Parts {
     addWay(parts, forward, 'outside', outside);
   }
   addWay(parts, forward, 'pods', pods);
+  if (forward.tenants === 'ownNode') addWay(parts, forward, 'links', outside);
   if (inside === 'reject') {
     const set = doorsName('refused', kindOf(forward));
     parts.sets.push([set, { declaration: `type ${doorType(kindOf(forward))};` }]);

@@ -104,7 +104,12 @@ function translatingChains({ interfaces }: NodeServices, sets: Sets): Chains {
     outside: { rules: [unmark, ...marking('=='), ...lookUps(['outside', 'all']), unmark] },
     prerouting: {
       hook: 'type nat hook prerouting priority -100; policy accept;',
-      rules: [`iifname ${cables} goto inside`, ...fromPods, 'goto outside'],
+      rules: [
+        ...lookUps(['links']).map((rule) => `iifname ${cables} ${rule}`),
+        `iifname ${cables} goto inside`,
+        ...fromPods,
+        'goto outside',
+      ],
     },
     output: { hook: 'type nat hook output priority -100; policy accept;', rules: ['goto inside'] },
     // Before the masquerading of the egress table, which does not concern these interfaces.

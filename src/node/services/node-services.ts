@@ -20,6 +20,9 @@ import type { Forward, SourceGuard } from './ways.ts';
 export type { HealthCheck } from './service-on-node.ts';
 export type { Forward, SourceGuard, Target, Way } from './ways.ts';
 
+import { servesTenants } from '../../topology/services/tenant-sources.ts';
+import type { PublicPort } from '../node-links/public-ports.ts';
+
 /** What a node does. */
 export interface NodeServices {
   /** The node's interfaces into the Vpcs, sorted: what comes from there comes from pods. */
@@ -119,6 +122,16 @@ export const nodeServices: Derivation<AgentInputs, NodeServices | undefined> = {
       healthChecks: valuesOf(ofOldest(services, 'healthChecks')),
     };
   },
+};
+
+/** The ports that a node opens to the pods of private Vpcs. Changes of endpoints end here. */
+export const publicPorts: Derivation<AgentInputs, readonly PublicPort[], [node: string]> = {
+  name: 'publicPorts',
+  compute: (world, node) =>
+    (world.derive(servesTenants, '') ? (world.derive(nodeServices, node)?.forwards ?? []) : []).flatMap(
+      ({ family, protocol, address, port, tenants }) =>
+        tenants && address !== undefined ? [{ family, protocol, address, port, forwarding: tenants }] : [],
+    ),
 };
 
 /** Identifies what a connection is sent to. Of two forwards with the same key the first one counts. */

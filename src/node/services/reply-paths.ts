@@ -12,6 +12,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { hasNodePorts, joinCidrsOf } from '../../topology/addressing/join-network.ts';
 import { exposesServices } from '../../topology/egress/egress.ts';
 import { endpointsOfService } from '../../topology/services/services.ts';
+import { tenantRangesIn } from '../../topology/services/tenant-sources.ts';
 import { type AgentInputs, local } from '../facts.ts';
 import { nodeLinks } from '../node-links/node-links.ts';
 import { ipOfSandbox } from '../pods/sandbox-ip.ts';
@@ -101,6 +102,7 @@ const replyPath: Derivation<AgentInputs, ReplyPath | undefined, [node: string, s
         .filter(({ hostPort }) => hostPort !== undefined)
         .flatMap(({ protocol, port }) => addresses.map((address) => ({ protocol, address, port }))),
     ];
-    return { sandbox: key, podPort, nodePort, zone, joinCidrs: joinCidrsOf(world, vpc).map(formatCidr), sockets };
+    const joinCidrs = [...joinCidrsOf(world, vpc), ...world.derive(tenantRangesIn, vpc)].map(formatCidr);
+    return { sandbox: key, podPort, nodePort, zone, joinCidrs, sockets };
   },
 };

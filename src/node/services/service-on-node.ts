@@ -18,6 +18,7 @@ import { isLabelled } from '../../topology/services/balanced-by-ovn.ts';
 import { dnsService } from '../../topology/services/dns-service.ts';
 import { exposingVpc, isOffered, nodesServing } from '../../topology/services/offers-in-status.ts';
 import { isClearedForNodes, outerAddressesAt } from '../../topology/services/outer-ports.ts';
+import { appliesPolicies, tenantAccess } from '../../topology/services/public-services.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
 import {
   attachedVpcOf,
@@ -76,12 +77,25 @@ export const serviceOnNode: Derivation<AgentInputs, ServiceOnNode, [node: string
     const routes = world.derive(serviceRoutes, key);
     const isServed = nodesServing(world, key)?.includes(node) ?? true;
     return {
-      forwards: routes.flatMap((route) => forwardsOf(world, node, service, route)).map((each) => passedOn(world, each)),
+      forwards: routes
+        .flatMap((route) =>
+          forwardsOf(world, node, service, route).map((each) => forTenants(world, service, route, each)),
+        )
+        .map((each) => passedOn(world, each)),
       guards: service.sourceRanges.length === 0 ? [] : routes.flatMap((route) => guardsOf(service, route)),
       ...healthCheckOf(node, service, isServed ? world.derive(endpointsOfService, key) : []),
     };
   },
 };
+
+/** Opens a port at an external address of the Service to the pods of private Vpcs, if they may use it. */
+function forTenants(world: World<Inputs>, service: ServiceFacts, route: ServiceRoute, forward: Forward): Forward {
+  const { address, port } = forward;
+  if (address === undefined || port !== route.port || !outerAddressesAt(world, service, route).includes(address))
+    return forward;
+  const tenants = tenantAccess(world, service, route, address);
+  return typeof tenants === 'string' ? { ...forward, tenants } : forward;
+}
 
 /** Clients outside reach a routed Gateway through its node, which must leave their packets alone. */
 function passedOn(world: World<Inputs>, forward: Forward): Forward {
@@ -150,12 +164,6 @@ function forwardsOf(
     ...outer.map((each) => (leadsToHosts && each.address === undefined ? { ...each, leadsToHosts } : each)),
   ];
 }
-
-/** Whether policies apply to the clients that a node forwards to these endpoints. Under the legacy verdict such clients pass as the node. */
-const appliesPolicies = (world: World<Inputs>, backends: readonly Backend[]): boolean =>
-  backends.every(
-    ({ address }) => world.get('Vpc', attachedVpcOf(world, address) ?? defaultName)?.forwardedCidrs?.length,
-  );
 
 /**
  * Whether a Service may have endpoints that this agent does not get. The Service and its slices get and lose their label at different moments,

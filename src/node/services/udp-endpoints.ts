@@ -6,6 +6,7 @@ import { byService, entriesOf } from '../../model/service-shards.ts';
 import { familyOf } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { wantsStrict } from '../../topology/addressing/enforcement.ts';
+import { exposingVpc } from '../../topology/services/offers-in-status.ts';
 import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
 import { sharedRoutes } from './relayed-routes.ts';
 import { type Target, targets } from './ways.ts';
@@ -58,7 +59,9 @@ const ofService: Derivation<Inputs, readonly UdpEndpoint[]> = {
           ...[...clusterIPs, ...outer]
             .filter((address) => familyOf(address) === family)
             .flatMap((address) => behind({ address, port }, service.internalLocal && clusterIPs.includes(address))),
-          ...(nodePort && world.derive(wantsStrict, '') ? behind({ port: nodePort }, service.externalLocal) : []),
+          ...(nodePort && (world.derive(wantsStrict, '') || world.derive(exposingVpc, key))
+            ? behind({ port: nodePort }, service.externalLocal)
+            : []),
         ];
       });
   },

@@ -10,6 +10,7 @@ import { contains, formatCidr, isInRanges, outermost, parseCidr, parseCidrs } fr
 import type { Derivation, World } from '../../store/store.ts';
 import { egressOfSubnet } from '../../topology/egress/egress-paths.ts';
 import { divertedClients, repliesThroughNode } from '../../topology/services/answer-paths.ts';
+import type { TenantForwarding } from '../../topology/services/public-services.ts';
 import { attachedVpcOf, type ServiceRoute } from '../../topology/services/services.ts';
 
 /** An address and a port, of the family of what leads there. Canonical text. */
@@ -60,6 +61,8 @@ export interface Forward {
   readonly pods?: Way;
   /** For connections from outside; absent: the node does not forward them. */
   readonly outside?: Way;
+  /** Present if the pods of private Vpcs may use the port. With `ownNode` they take `outside`, and otherwise `inside`. */
+  readonly tenants?: TenantForwarding;
   /** Present on a node port of IPv4 with a target that is in no Vpc. */
   readonly leadsToHosts?: true;
 }

@@ -12,8 +12,8 @@ import type { World } from '../../store/store.ts';
 import { clusterPolicyVerdict } from '../../topology/policies/cluster-policy-verdict.ts';
 import { withoutDns } from '../../topology/policies/names-verdict.ts';
 import { vpcsOfSet } from '../../topology/policies/pod-set-members.ts';
-import { listedServices } from '../../topology/services/cluster-services.ts';
 import { dnsService, isAroundDns } from '../../topology/services/dns-service.ts';
+import { listedServices } from '../../topology/services/listed-services.ts';
 import { shadowedRules } from './shadowed-rules.ts';
 
 /** A mistake at a field. */

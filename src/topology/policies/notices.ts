@@ -16,7 +16,7 @@ import { missedAttachments } from '../attachments/attachments.ts';
 import { governingPolicies } from '../qos/qos.ts';
 import { canRemember } from '../services/affinity.ts';
 import { servedExternalIPs } from '../services/external-ips.ts';
-import { isPastDoorLimit, MAX_NODE_DOORS, placeOfPod } from '../services/node-doors.ts';
+import { isExposedBy, isPastDoorLimit, MAX_NODE_DOORS, placeOfPod, privateVpcs } from '../services/node-doors.ts';
 import { serviceRefusal } from '../services/role-refusal.ts';
 import { vpcsOfService } from '../services/service-vpcs.ts';
 import { endpointsOfService, isForwarded, isHinted, serviceRoutes } from '../services/services.ts';
@@ -66,6 +66,11 @@ export function serviceNotices(world: World<Inputs>, key: string): readonly Noti
     notices.push({
       reason: 'TooManyNodePorts',
       message: `Pods that use the node ports of this Service count as clients outside in policies, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP, or set allocateLoadBalancerNodePorts: false on Services that need no node ports.`,
+    });
+  if (vpcs.some((vpc) => isExposedBy(world, key, vpc)) && world.derive(isPastDoorLimit, key, privateVpcs))
+    notices.push({
+      reason: 'TooManyNodePorts',
+      message: `Pods of the Vpc reach the node ports of this Service only at their own node, because the cluster has more than ${MAX_NODE_DOORS} pairs of a node's address and a node port. Let pods use the ClusterIP.`,
     });
   const ranges = (configOf(world)?.spec.serviceCidrs ?? []).flatMap((text) => parseCidr(text) ?? []);
   const unlisted = service.clusterIPs.find((address) => ranges.length > 0 && !isInRanges(ranges, address));

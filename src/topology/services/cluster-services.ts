@@ -14,6 +14,7 @@ import { freeAttachment } from '../addressing/attachment-advice.ts';
 import { configOf, hasNodePorts, serviceCidrsIn } from '../addressing/join-network.ts';
 import { acceptedSubnetsOf, subnetNetwork } from '../addressing/subnets.ts';
 import { dnsService, isAroundDns, usesDomainNames } from './dns-service.ts';
+import { listedServices } from './listed-services.ts';
 import { isReachedByNodes, serviceInVpcs, vpcsOfService } from './service-vpcs.ts';
 import { isForwarded } from './services.ts';
 
@@ -23,11 +24,6 @@ export interface ClusterService {
   readonly key: string;
   /** Its ClusterIPs, in canonical text. */
   readonly addresses: readonly string[];
-}
-
-/** The Services that a Vpc lists, or the cluster's default if it lists none. */
-export function listedServices(world: World<Inputs>, vpc: string): readonly ServiceName[] {
-  return world.get('Vpc', vpc)?.spec.clusterServices ?? configOf(world)?.spec.clusterServices ?? [];
 }
 
 const keyOf = ({ namespace, name }: ServiceName): string => `${namespace}/${name}`;

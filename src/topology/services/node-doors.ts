@@ -1,16 +1,21 @@
 /**
  * Node ports and host ports as pods use them under the strict verdict. OVN translates them on the client's own switch, like a ClusterIP. So the
- * policies of both ends see the two pods, and no node hides one from the other.
+ * policies of both ends see the two pods, and no node hides one from the other. A private Vpc has the node ports of the Services that it exposes.
  */
 import { ipOfPod } from '../../model/addressing/pod-ip.ts';
 import type { Inputs } from '../../model/facts.ts';
+import { ownNodes } from '../../model/hybrid/own-nodes.ts';
 import { claimedAddresses, servicesByNodePort } from '../../model/indexes.ts';
 import type { Protocol } from '../../model/kubernetes/kubernetes.ts';
 import { byAge } from '../../model/precedence.ts';
 import { type Family, familyOf, parseAddress } from '../../net/address.ts';
+import { isInRanges } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hasStrictDoors } from '../addressing/enforcement.ts';
 import { nodePortsIn } from '../addressing/physical-nodes.ts';
+import { rangesUsedIn } from '../claims/own-ranges.ts';
+import { exposesServices } from '../egress/egress.ts';
+import { listingVpcOf } from './offered-services.ts';
 import type { ServiceInVpc } from './service-vpcs.ts';
 import { type Backend, isForwarded } from './services.ts';
 
@@ -30,13 +35,27 @@ interface NodeAddress {
   readonly family: Family;
 }
 
+/** Stands for all private Vpcs together. They share one limit, so that their entries do not grow with tenants times nodes. */
+export const privateVpcs = '(private)';
+
+/** Whether OVN translates any port at the nodes' addresses in a Vpc. */
+export const hasNodeDoors: Derivation<Inputs, boolean, [vpc: string]> = {
+  name: 'hasNodeDoors',
+  compute: (world, vpc) => hasStrictDoors(world, vpc) || exposesServices(world, vpc),
+};
+
+function nodesWithDoors(world: World<Inputs>, vpc: string): readonly string[] {
+  if (vpc === privateVpcs) return world.derive(ownNodes, '');
+  return hasStrictDoors(world, vpc) ? world.derive(nodePortsIn, vpc).map(({ node }) => node) : [];
+}
+
 /** The addresses of the Nodes with a port in a Vpc. One that several have, as behind a NAT, is left out: the network decides where it leads. */
 export const doorAddresses: Derivation<Inputs, ReadonlyMap<string, NodeAddress>> = {
   name: 'doorAddresses',
   compute(world, vpc) {
     const found = new Map<string, NodeAddress>();
     const shared: string[] = [];
-    for (const { node } of hasStrictDoors(world, vpc) ? world.derive(nodePortsIn, vpc) : [])
+    for (const node of nodesWithDoors(world, vpc))
       for (const address of world.get('Node', node)?.addresses ?? []) {
         const family = familyOf(address);
         if (found.has(address)) shared.push(address);
@@ -76,15 +95,81 @@ const servicesPastLimit: Derivation<Inputs, ReadonlySet<string>> = {
 /** Whether the node ports of a Service are left to the nodes, which hide pods as they hide clients outside. */
 export const isPastDoorLimit: Derivation<Inputs, boolean, [service: string, vpc: string]> = {
   name: 'isPastDoorLimit',
-  compute: (world, key, vpc) => hasStrictDoors(world, vpc) && world.derive(servicesPastLimit, vpc).has(key),
+  compute: (world, key, vpc) =>
+    (vpc === privateVpcs || hasStrictDoors(world, vpc)) && world.derive(servicesPastLimit, vpc).has(key),
 };
+
+/** Whether a private Vpc exposes a Service. */
+export const isExposedBy = (world: World<Inputs>, key: string, vpc: string): boolean =>
+  listingVpcOf(world, key, 'exposedServices') === vpc;
+
+/** The addresses at which all pods of a Vpc have the node ports of a Service. An address that a private Vpc uses itself keeps that meaning. */
+export function nodePortAddresses(world: World<Inputs>, key: string, vpc: string): ReadonlyMap<string, NodeAddress> {
+  const scope = isExposedBy(world, key, vpc) ? privateVpcs : vpc;
+  if (world.derive(isPastDoorLimit, key, scope)) return new Map();
+  const all = world.derive(doorAddresses, scope);
+  return scope === vpc
+    ? all
+    : new Map([...all].filter(([address]) => !isInRanges(world.derive(rangesUsedIn, vpc), address)));
+}
+
+/** Whether the pods of a private Vpc have the node ports of a Service only at the first InternalIP of their own node, which takes one entry. */
+export const isAtOwnNodeOnly = (world: World<Inputs>, key: string, vpc: string, family: Family): boolean =>
+  isExposedBy(world, key, vpc) &&
+  world.derive(isPastDoorLimit, key, privateVpcs) &&
+  !world.derive(usesNodeAddress, vpc, family);
+
+const usesNodeAddress: Derivation<Inputs, boolean, [vpc: string, family: Family]> = {
+  name: 'usesNodeAddress',
+  compute(world, vpc, family) {
+    const ranges = world.derive(rangesUsedIn, vpc);
+    return [...world.derive(doorAddresses, privateVpcs)].some(
+      ([address, at]) => at.family === family && isInRanges(ranges, address),
+    );
+  },
+};
+
+/** Whether {@link isAtOwnNodeOnly} may hold for any Service. */
+export const hasOwnNodeDoors: Derivation<Inputs, boolean> = {
+  name: 'hasOwnNodeDoors',
+  compute: (world) => world.derive(isAnyExposing, '') && world.derive(servicesPastLimit, privateVpcs).size > 0,
+};
+
+const isAnyExposing: Derivation<Inputs, boolean> = {
+  name: 'isAnyVpcExposing',
+  compute: (world) => world.all('Vpc').some((vpc) => exposesServices(world, vpc)),
+};
+
+/** The first InternalIP of a node in a family. */
+export const ownAddressOf = (world: World<Inputs>, node: string, family: Family): string | undefined =>
+  world.get('Node', node)?.internalAddresses.find((address) => familyOf(address) === family);
+
+/** The Service whose node port a pod of a private Vpc calls. @param node the pod's node */
+export function exposedAtNodePort(
+  world: World<Inputs>,
+  vpc: string,
+  node: string | undefined,
+  {
+    address,
+    protocol,
+    port = 0,
+  }: { readonly address: string; readonly protocol: string; readonly port: number | undefined },
+): string | undefined {
+  const family = familyOf(address);
+  const key = serviceWithNodePort(world, family, protocol, port);
+  if (!family || key === undefined || !isExposedBy(world, key, vpc)) return undefined;
+  const isServed = isAtOwnNodeOnly(world, key, vpc, family)
+    ? address === ownAddressOf(world, node ?? '', family)
+    : nodePortAddresses(world, key, vpc).has(address);
+  return isServed ? key : undefined;
+}
 
 /** The node ports of a Service in a Vpc. With `Local`, a node without an endpoint has none: the packet then reaches that node, which drops it. */
 export function nodePortDoors(world: World<Inputs>, key: string, { vpc, routes }: ServiceInVpc): readonly NodeDoor[] {
   return routes.flatMap(({ family, protocol, nodePort: port, cluster, local }) => {
-    if (port === undefined || world.derive(isPastDoorLimit, key, vpc)) return [];
+    if (port === undefined) return [];
     const isLocal = world.get('Service', key)?.externalLocal === true && cluster.length > 0;
-    return [...world.derive(doorAddresses, vpc)].flatMap(([address, at]) => {
+    return [...nodePortAddresses(world, key, vpc)].flatMap(([address, at]) => {
       const targets = isLocal ? local.filter(({ node }) => node === at.node) : cluster;
       return at.family !== family || (isLocal && targets.length === 0) ? [] : [{ protocol, address, port, targets }];
     });

@@ -1,13 +1,21 @@
 /** What a plan changes about the private ranges, exposed Services and shared Services of private Vpcs. */
 
+import type { Inputs } from '../../../model/facts.ts';
 import { keyOf } from '../../../model/meta.ts';
 import { isWithin } from '../../../net/cidr.ts';
-import { hasServiceLink } from '../../../topology/addressing/service-links.ts';
+import type { Derivation } from '../../../store/store.ts';
 import { placeOfPod } from '../../../topology/services/node-doors.ts';
 import { servedBy } from '../../doors.ts';
 import type { Simulation } from '../../simulation.ts';
-import { openingsOfService, privateRangesOfPod } from '../../through-nodes.ts';
+import { openingsOfService, privateRangesOfPod, unreachableEndpointNote } from '../../through-nodes.ts';
 import { gain, lose, type PlanFeature, without } from '../feature.ts';
+
+/** The namespaces that have a Service with an opening. */
+const openNamespaces: Derivation<Inputs, ReadonlySet<string>> = {
+  name: 'namespacesWithOpenings',
+  compute: (world) =>
+    new Set(world.all('Service').flatMap((key) => (openingsOfService(world, key).length > 0 ? key.split('/', 1) : []))),
+};
 
 function choosesNodes({ world }: Simulation, key: string): boolean {
   const pod = world.get('Pod', key);
@@ -19,7 +27,7 @@ function choosesNodes({ world }: Simulation, key: string): boolean {
 function openingsOfPod(cluster: Simulation, key: string, namesNodes: boolean): readonly string[] {
   const { world } = cluster;
   const pod = world.get('Pod', key);
-  if (!pod || !world.derive(hasServiceLink, placeOfPod(world, pod)?.vpc ?? '')) return [];
+  if (!pod || !world.derive(openNamespaces, '').has(pod.meta.namespace)) return [];
   const services = new Set(servedBy(cluster, pod).map(({ service }) => keyOf(service.meta)));
   return [...services].flatMap((service) =>
     openingsOfService(world, service, namesNodes).map((how) => `${how}, at Service ${service}`),
@@ -30,7 +38,11 @@ function openingsOfPod(cluster: Simulation, key: string, namesNodes: boolean): r
 const notCovered = (ranges: readonly string[], others: readonly string[]): readonly string[] =>
   ranges.filter((range) => !others.some((other) => isWithin(range, other)));
 
+const endpointNotes = ({ world }: Simulation): readonly string[] =>
+  world.all('Service').flatMap((key) => unreachableEndpointNote(world, key) ?? []);
+
 export const throughNodesPlan: PlanFeature = {
+  notes: ({ before, after }) => without(endpointNotes(after), endpointNotes(before)),
   *podEffects({ before, after }, pod) {
     const oldRanges = privateRangesOfPod(before.world, pod) ?? [];
     // A pod that no longer uses a node's address has an effect about its egress instead.

@@ -3,7 +3,7 @@ rows:
     name: service/t/web/red/TCP
     protocol: tcp
     vips:
-      10.96.0.10:80: 10.1.0.5:8080
+      10.96.0.10:80: 10.1.0.5:8080,198.51.100.7:8080
       "[fd96::10]:80": "[fd00:1::5]:8080"
     selection_fields: []
     options:

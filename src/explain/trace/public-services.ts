@@ -1,0 +1,120 @@
+/** What a node does with a packet that has left a private Vpc for an external address of a Service. */
+
+import { servicesByOuterAddress } from '../../model/indexes.ts';
+import { hasFeature } from '../../model/role.ts';
+import { isInRanges, parseCidrs } from '../../net/cidr.ts';
+import { cableOf } from '../../net/link-addresses.ts';
+import { serviceOnNode } from '../../node/services/service-on-node.ts';
+import type { Forward } from '../../node/services/ways.ts';
+import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
+import { attachedVpcs, configOf } from '../../topology/addressing/join-network.ts';
+import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
+import { gatewayWay } from '../../topology/egress/gateways.ts';
+import { exposingVpc } from '../../topology/services/offers-in-status.ts';
+import { type TenantForwarding, tenantAccess } from '../../topology/services/public-services.ts';
+import { type ServiceRoute, serviceRoutes } from '../../topology/services/services.ts';
+import { tenantSources } from '../../topology/services/tenant-sources.ts';
+import { type End, joinAddresses, nodeAt, podAt, sameFamily } from './ends.ts';
+import { forwardedPacket, type Packet, relayedPacket } from './packet.ts';
+import type { Ending, Story } from './story.ts';
+import { targetsBehindLink, whyClosedByNode } from './through-nodes.ts';
+
+/** The packet that the node sends into the Vpc of a Service. */
+export interface Onward {
+  readonly packet: Packet;
+  /** A sentence about what the node does. */
+  readonly forwarding: string;
+  /** Whether the reader may know the Service, and so its pods and policies. */
+  readonly isKnown: boolean;
+}
+
+/** `undefined` unless the packet ends in a link to a node that serves its destination. */
+export function atPublicAddress(story: Story): Onward | Ending | undefined {
+  const { world, packet } = story;
+  const target = targetsBehindLink(story).find((each) => whyClosedByNode(story, each) === undefined);
+  const node = target && nodeOfLink(story);
+  if (!target || node === undefined || !hasFeature(world, 'serviceProxy')) return undefined;
+  const isCalled = (each: Pick<Forward, 'protocol' | 'address' | 'port'>): boolean =>
+    each.protocol === packet.protocol && each.address === target.address && each.port === target.port;
+  for (const key of world.list(servicesByOuterAddress, target.address)) {
+    const { forwards, guards } = world.derive(serviceOnNode, node, key);
+    const forward = forwards.find(isCalled);
+    if (forward) return atService(story, node, key, forward);
+    // The node applies source ranges also to an address that a Gateway serves.
+    if (
+      guards.some((guard) => isCalled(guard) && !isInRanges(parseCidrs(guard.sources), cableOf(0).link[guard.family]))
+    )
+      return {
+        verdict: 'Dropped',
+        text: `Dropped by node ${node}: the loadBalancerSourceRanges of ${story.names.of('Service', key)} do not admit every client.`,
+        by: [['Service', key]],
+      };
+  }
+  if (!isInRanges(parseCidrs(configOf(world)?.loadBalancerCidrs), target.address)) return undefined;
+  return {
+    verdict: 'Dropped',
+    text: `Dropped by node ${node}: ${target.address} is an address for load balancers, and no Service answers this packet there.`,
+    by: [],
+  };
+}
+
+/** The pod's own node, or the active node of the Gateway. */
+function nodeOfLink({ world, packet, trace, rows }: Story): string | undefined {
+  const [, gateway] =
+    /^gateway-link\/(.+)$/.exec(rows.datapath(trace.steps.at(-1)?.pipeline.datapath ?? '') ?? '') ?? [];
+  if (gateway === undefined) return packet.node;
+  return nodeAt(world, packet.vpc, world.derive(gatewayWay, gateway)?.nodeAddresses?.[0] ?? '')?.key;
+}
+
+function atService(story: Story, node: string, key: string, forward: Forward): Onward | Ending {
+  const { world, names, packet } = story;
+  const { family, protocol, port, address = '' } = forward;
+  const name = names.of('Service', key);
+  const ending = (verdict: Ending['verdict'], text: string): Ending => ({ verdict, text, by: [['Service', key]] });
+  const dropped = (cause: string) =>
+    ending('Dropped', `Dropped by node ${node}, which serves ${address} for ${name}, because ${cause}.`);
+  if (forward.inside === 'reject') return ending('Rejected', `Refused by ${name}: it has no ready endpoint.`);
+  const route = world
+    .derive(serviceRoutes, key)
+    .find((each) => each.family === family && each.protocol === protocol && each.port === port)!;
+  const access = tenantAccess(world, world.get('Service', key)!, route, address);
+  if (typeof access !== 'string') return dropped(access.cause);
+  if ((access === 'ownNode' ? forward.outside : forward.inside) === 'drop')
+    return dropped('this node has no endpoint to which it may forward the client');
+  const forwarding = `Node ${node} forwards ${names.end(packet.from)} as an external client to ${name} at ${address}.`;
+  const next = packetToEndpoint(story, { node, key, access }, route);
+  if (typeof next === 'string') return dropped(next);
+  return next
+    ? { packet: next, forwarding, isKnown: names.knows('Service', key) }
+    : ending('Left', `${forwarding} Its endpoint is in no Vpc.`);
+}
+
+/** The packet to the first endpoint, or why the node sends none; `undefined` if the endpoint is no pod. */
+function packetToEndpoint(
+  { world, names, packet }: Story,
+  { node, key, access }: { readonly node: string; readonly key: string; readonly access: TenantForwarding },
+  { family, protocol, cluster }: ServiceRoute,
+): Packet | string | undefined {
+  const { address, port } = cluster[0]!;
+  const exposing = world.derive(exposingVpc, key);
+  const vpc = exposing ?? world.derive(attachedVpcs, '').find((each) => podAt(world, each, address));
+  const to = vpc === undefined ? undefined : podAt(world, vpc, address);
+  if (vpc === undefined || !to) return undefined;
+  const own =
+    exposing === undefined
+      ? sameFamily(joinAddresses(world, vpc, node), address)
+      : world.derive(serviceLinkPorts, vpc).get(node)?.[family];
+  const source =
+    own &&
+    (access === 'tenantSnat'
+      ? tenantSources(world, vpc, [own])[0]
+      : (forwardingAddress(world.derive(forwardedRanges, vpc), own) ?? own));
+  if (source === undefined) return "this node has no address in the Service's Vpc";
+  const from: End = { kind: 'Outside', address: source, title: `${names.end(packet.from)} (as ${source})` };
+  const connection = { from, to, protocol, port };
+  const next =
+    exposing === undefined
+      ? forwardedPacket(world, vpc, node, connection)
+      : relayedPacket(world, vpc, node, 'service', connection);
+  return 'reason' in next ? "this node has no port in the Service's Vpc" : next;
+}

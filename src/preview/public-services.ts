@@ -1,0 +1,57 @@
+/** What `plan` and `why` say about the external addresses of Services that pods of private Vpcs call through the nodes. */
+
+import type { Inputs } from '../model/facts.ts';
+import { hasFeature } from '../model/role.ts';
+import { familyOf } from '../net/address.ts';
+import type { Derivation, World } from '../store/store.ts';
+import { hasNodePorts } from '../topology/addressing/join-network.ts';
+import { gatewaysIn, subnetsLeavingByLink } from '../topology/egress/egress.ts';
+import { whyClosed } from '../topology/egress/open-destinations.ts';
+import { isOnGateway } from '../topology/services/answer-paths.ts';
+import { exposingVpc } from '../topology/services/offers-in-status.ts';
+import { outerAddressesAt } from '../topology/services/outer-ports.ts';
+import { type TenantAccess, tenantAccess } from '../topology/services/public-services.ts';
+import { isReachedByNodes, serviceInVpcs } from '../topology/services/service-vpcs.ts';
+import { serviceRoutes } from '../topology/services/services.ts';
+
+/** The private Vpcs that can leave with a node's address. */
+const vpcsLeavingByNodes: Derivation<Inputs, readonly string[]> = {
+  name: 'vpcsLeavingByNodes',
+  compute: (world) =>
+    world.all('Vpc').filter((vpc) => {
+      const hasGateway = gatewaysIn(world, vpc).some(
+        ({ name }) => world.get('Gateway', name)?.spec.external.nodeAddress,
+      );
+      return !world.derive(hasNodePorts, vpc) && (hasGateway || world.derive(subnetsLeavingByLink, vpc).length > 0);
+    }),
+};
+
+/** The access at each address of a Service that nodes serve, and to which some other private Vpc may send. */
+export const accessOfTenants: Derivation<Inputs, ReadonlyMap<string, TenantAccess>, [service: string]> = {
+  name: 'accessOfTenants',
+  compute(world, key) {
+    const service = world.get('Service', key);
+    if (!service || !hasFeature(world, 'serviceProxy')) return new Map();
+    const isServed = (address: string): boolean =>
+      (world.derive(exposingVpc, key) === undefined && world.derive(isReachedByNodes, key)) ||
+      (service.ingressIPs.includes(address) && !isOnGateway(world, service));
+    return new Map(
+      world.derive(serviceRoutes, key).flatMap((route) =>
+        outerAddressesAt(world, service, route)
+          .filter(
+            (address) => familyOf(address) === route.family && isServed(address) && hasCaller(world, key, address),
+          )
+          .map((address) => [address, tenantAccess(world, service, route, address)] as const),
+      ),
+    );
+  },
+};
+
+const hasCaller = (world: World<Inputs>, key: string, address: string): boolean =>
+  world
+    .derive(vpcsLeavingByNodes, '')
+    .some(
+      (vpc) =>
+        !world.derive(serviceInVpcs, key).some((each) => each.vpc === vpc) &&
+        whyClosed(world, vpc, address) === undefined,
+    );

@@ -1,0 +1,80 @@
+/**
+ * The source addresses of tenants at those Services of another Vpc that see the addresses of their clients. The node's usual SNAT address would not do:
+ * policies admit it by a range of nodes, although no external client of such a Service has it. So each node has one more address on the Vpc's join
+ * switch or service link, in a range to which policies give no meaning.
+ */
+
+import { hasNewBehavior } from '../../model/compatibility.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
+import { formatAddress, parseAddress } from '../../net/address.ts';
+import { type Cidr, contains, overlaps, parseCidrs } from '../../net/cidr.ts';
+import { internalRanges, tenantSourceRanges } from '../../net/internal-ranges.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { usedNetworks } from '../addressing/host-networks.ts';
+import { attachedVpcs, configOf, hasNodePorts, joinCidrsOf } from '../addressing/join-network.ts';
+import { rangesUsedIn } from '../claims/own-ranges.ts';
+import { offeredBy } from './offers-in-status.ts';
+
+/** Whether nodes forward the pods of private Vpcs to the external addresses of Services. */
+export const servesTenants: Derivation<Inputs, boolean> = {
+  name: 'servesTenants',
+  compute: (world) =>
+    hasNewBehavior(world, 'publicServices') &&
+    hasFeature(world, 'serviceProxy') &&
+    world.all('Vpc').some((vpc) => !world.derive(hasNodePorts, vpc) || world.get('Vpc', vpc)?.nodeGateways?.length),
+};
+
+const avoiding = (ranges: readonly Cidr[], used: readonly Cidr[]): readonly Cidr[] =>
+  ranges.filter((range) => !used.some((other) => overlaps(range, other)));
+
+/** The ranges, apart from one that has another meaning on the nodes. */
+export const tenantRangesOnNodes: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'tenantRangesOnNodes',
+  compute: (world) =>
+    world.derive(servesTenants, '')
+      ? avoiding(parseCidrs(Object.values(tenantSourceRanges)), [
+          ...parseCidrs(configOf(world)?.spec.serviceCidrs),
+          ...parseCidrs(world.derive(usedNetworks, '').flatMap(({ use, cidr }) => (use === 'Connected' ? cidr : []))),
+          ...world
+            .derive(attachedVpcs, '')
+            .flatMap((vpc) => [...joinCidrsOf(world, vpc), ...world.derive(rangesUsedIn, vpc)]),
+        ])
+      : [],
+};
+
+/** The networks in which the nodes have their ports in a Vpc. */
+const linksOf = (world: World<Inputs>, vpc: string): readonly Cidr[] =>
+  world.derive(hasNodePorts, vpc) ? joinCidrsOf(world, vpc) : parseCidrs(Object.values(internalRanges.serviceLink));
+
+/** The ranges that a Vpc routes back to the nodes. A private Vpc has them only while it exposes a Service that needs them. */
+export const tenantRangesIn: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
+  name: 'tenantRangesIn',
+  compute(world, vpc) {
+    const needsThem = (key: string): boolean => {
+      const service = world.get('Service', key);
+      return service?.type === 'LoadBalancer' && service.externalLocal;
+    };
+    if (!world.derive(hasNodePorts, vpc) && !offeredBy(world, vpc, 'exposedServices').some(needsThem)) return [];
+    const ranges = world
+      .derive(tenantRangesOnNodes, '')
+      .filter(({ family }) => linksOf(world, vpc).some((link) => link.family === family));
+    return ranges.length === 0 ? [] : avoiding(ranges, world.derive(rangesUsedIn, vpc));
+  },
+};
+
+/** The addresses of a Vpc's router in these ranges, with their prefix lengths. */
+export const tenantRouterCidrs = (world: World<Inputs>, vpc: string): readonly string[] =>
+  world
+    .derive(tenantRangesIn, vpc)
+    .map(({ family, first, prefix }) => `${formatAddress({ family, value: first + 1n })}/${prefix}`);
+
+/** The source addresses of a node's tenants in a Vpc. Each has the same offset as the node's own address on the join switch or service link. */
+export function tenantSources(world: World<Inputs>, vpc: string, own: readonly string[]): readonly string[] {
+  return world.derive(tenantRangesIn, vpc).flatMap(({ family, first, last }) => {
+    const address = own.map(parseAddress).find((each) => each?.family === family);
+    const link = address && linksOf(world, vpc).find((each) => contains(each, address));
+    const value = address && link ? first + address.value - link.first : first;
+    return value > first + 1n && value < last ? [formatAddress({ family, value })] : [];
+  });
+}
