@@ -8,7 +8,7 @@ import { serviceOnNode } from '../../node/services/service-on-node.ts';
 import type { Forward } from '../../node/services/ways.ts';
 import { forwardedRanges, forwardingAddress } from '../../topology/addressing/enforcement.ts';
 import { attachedVpcs, configOf } from '../../topology/addressing/join-network.ts';
-import { serviceLinkPorts } from '../../topology/addressing/service-links.ts';
+import { exposesOn, serviceLinkPorts } from '../../topology/addressing/service-links.ts';
 import { gatewayWay } from '../../topology/egress/gateways.ts';
 import { exposingVpc } from '../../topology/services/offers-in-status.ts';
 import { type TenantForwarding, tenantAccess } from '../../topology/services/public-services.ts';
@@ -72,7 +72,7 @@ function atService(story: Story, node: string, key: string, forward: Forward): O
   const name = names.of('Service', key);
   const ending = (verdict: Ending['verdict'], text: string): Ending => ({ verdict, text, by: [['Service', key]] });
   const dropped = (cause: string) =>
-    ending('Dropped', `Dropped by node ${node}, which serves ${address} for ${name}, because ${cause}.`);
+    ending('Dropped', `Dropped by node ${node} on the way to ${name} at ${address}, because ${cause}.`);
   if (forward.inside === 'reject') return ending('Rejected', `Refused by ${name}: it has no ready endpoint.`);
   const route = world
     .derive(serviceRoutes, key)
@@ -81,8 +81,16 @@ function atService(story: Story, node: string, key: string, forward: Forward): O
   if (typeof access !== 'string') return dropped(access.cause);
   if ((access === 'ownNode' ? forward.outside : forward.inside) === 'drop')
     return dropped('this node has no endpoint to which it may forward the client');
+  const exposing = world.derive(exposingVpc, key);
+  const isServing = exposing === undefined || exposesOn(world, exposing, node);
+  if (!isServing && access === 'tenantSnat')
+    return dropped('its externalTrafficPolicy is Local, and the exposedNodeSelector of its Vpc leaves this node out');
+  const other =
+    isServing || typeof forward.inside === 'string'
+      ? undefined
+      : nodeAt(world, packet.vpc, forward.inside.to[0]!.address);
   const forwarding = `Node ${node} forwards ${names.end(packet.from)} as an external client to ${name} at ${address}.`;
-  const next = packetToEndpoint(story, { node, key, access }, route);
+  const next = packetToEndpoint(story, { node: other?.key ?? node, key, access }, route);
   if (typeof next === 'string') return dropped(next);
   return next
     ? { packet: next, forwarding, isKnown: names.knows('Service', key) }

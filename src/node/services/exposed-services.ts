@@ -7,19 +7,23 @@
 import type { Inputs } from '../../model/facts.ts';
 import type { ServiceFacts } from '../../model/kubernetes/kubernetes.ts';
 import { keyOf } from '../../model/meta.ts';
+import { nameHash } from '../../model/name-hash.ts';
+import { compare } from '../../model/precedence.ts';
 import { type Cidr, formatCidr, outermost, parseCidrs } from '../../net/cidr.ts';
 import { linkLocalAndInternal } from '../../net/internal-ranges.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../../topology/addressing/join-network.ts';
-import { exposesOn, serviceLinkRanges } from '../../topology/addressing/service-links.ts';
+import { exposesOn, exposingNodes, serviceLinkRanges } from '../../topology/addressing/service-links.ts';
 import { rangesUsedIn } from '../../topology/claims/own-ranges.ts';
+import { fitnessOf, rankOf } from '../../topology/health/fitness.ts';
 import { divertedClients, isOnGateway, keepsClientAddresses } from '../../topology/services/answer-paths.ts';
+import { ownAddressOf } from '../../topology/services/node-doors.ts';
 import { outerAddressesAt } from '../../topology/services/outer-ports.ts';
 import { currentRelays, throughRelays } from '../../topology/services/relay-ports.ts';
 import { nearest, type ServiceRoute } from '../../topology/services/services.ts';
 import { tenantRangesIn } from '../../topology/services/tenant-sources.ts';
 import { asExposed } from './relayed-routes.ts';
-import { affinityOf, canonical, type Forward, hidden, orDropped, targets } from './ways.ts';
+import { affinityOf, canonical, type Forward, hidden, orDropped, targets, type Way } from './ways.ts';
 
 /** The ranges that mean something else inside a Vpc. A client from one of them gets SNAT, or it would pass as a pod and get no answer. */
 const rangesInside: Derivation<Inputs, readonly Cidr[], [vpc: string]> = {
@@ -46,17 +50,45 @@ export function exposedForwards(
 ): readonly Forward[] {
   const { family, protocol, port, nodePort } = route;
   const common = { family, protocol, ...waysOf(world, node, vpc, service, route) };
-  // A node that does not serve a load balancer address leaves it to the network, which leads to a node that does.
-  const balanced =
-    isOnGateway(world, service) || !exposesOn(world, vpc, node)
-      ? []
-      : outerAddressesAt(world, service, route).filter((address) => service.ingressIPs.includes(address));
+  const balanced = isOnGateway(world, service)
+    ? []
+    : outerAddressesAt(world, service, route).filter((address) => service.ingressIPs.includes(address));
+  const atAddress = (): Omit<Forward, 'port'> =>
+    exposesOn(world, vpc, node)
+      ? common
+      : { family, protocol, inside: toServingNodes(world, node, vpc, service, route) };
   return [
-    ...canonical(balanced, family).map((address) => ({ ...common, address, port })),
+    ...canonical(balanced, family).map((address) => ({ ...atAddress(), address, port })),
     ...(nodePort === undefined
       ? []
       : [{ ...common, port: nodePort, ...(family === 'ipv4' && { leadsToHosts: true as const }) }]),
   ];
+}
+
+/** A node spreads its clients over so many serving nodes, so that its table does not grow with their number. */
+const SERVING_TARGETS = 2;
+
+/**
+ * A node that does not serve a load balancer address sends its own clients to the NodePort of the fittest nodes that do. It does not leave the
+ * packet to the network, because a tenant would then come back as this node, past the guard of the links.
+ */
+function toServingNodes(
+  world: World<Inputs>,
+  node: string,
+  vpc: string,
+  service: ServiceFacts,
+  route: ServiceRoute,
+): Way {
+  const { family, nodePort: port, local } = route;
+  if (port === undefined) return 'drop';
+  const serving = (exposingNodes(world, vpc) ?? []).flatMap((name) => {
+    const address = ownAddressOf(world, name, family);
+    if (address === undefined || (service.externalLocal && !local.some((each) => each.node === name))) return [];
+    return [{ address, port, rank: rankOf(fitnessOf(world, name, { isBalanced: true })), order: nameHash(node, name) }];
+  });
+  const best = Math.min(...serving.map(({ rank }) => rank));
+  const chosen = serving.filter(({ rank }) => rank === best).sort((a, b) => compare(a.order, b.order));
+  return orDropped(hidden(targets(chosen.slice(0, SERVING_TARGETS)), affinityOf(service, route)));
 }
 
 function waysOf(

@@ -248,6 +248,20 @@ describe('Services for the pods of a private Vpc', function () {
     assert.match(await trace(ofHosts[0]), /Dropped by node n2/);
   });
 
+  it('answer through a chosen node, unless the pod would arrive there as a node with Local', async () => {
+    const pods = callers.slice(0, 1);
+    await removePolicy('blue');
+    await cluster.kubectl('label', 'node/n2', 'role=edge');
+    await cluster.apply(exposing('blue', { exposedNodeSelector: { matchLabels: { role: 'edge' } } }));
+    await untilClosed(ofBlue, { pods });
+    assert.match(await scene.trace('red/caller', ofBlue[0]!, ports.who), /Dropped .*exposedNodeSelector/);
+    await cluster.apply(scene.serviceOf('blue', { type: 'LoadBalancer', externalTrafficPolicy: 'Cluster' }));
+    await untilSource(ofBlue, Object.values(internalRanges.serviceLink), [...callers, scene.client]);
+    assert.match(await scene.trace('red/caller', ofBlue[0]!, ports.who), /reaches blue\/blue/);
+    await cluster.kubectl('label', 'node/n1', 'role=edge');
+    await cluster.apply(scene.serviceOf('blue', { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }));
+  });
+
   it("work through a Gateway with a node's address", async () => {
     await cluster.apply(
       nodeGateway('edge', 'red', { replicas: 1, preferredNodes: ['n1'] }),

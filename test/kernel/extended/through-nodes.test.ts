@@ -77,6 +77,29 @@ describe("private Vpcs through the nodes, on the kernel's datapath", function ()
     );
   });
 
+  it('send large TCP writes, fragments and SCTP to public addresses of other Vpcs', async () => {
+    const { blue, client } = scene;
+    const [front, ofRed] = [10, 20].map((host) => [`203.0.113.${host}`, `2001:db8:113::${host}`]) as [
+      string[],
+      string[],
+    ];
+    await serveLoads(cluster.bed.manifest, client.netns, port);
+    await cluster.apply(...endpointSlices('front', 'ingress', loadPorts, [client]));
+    const status = JSON.stringify({ status: { loadBalancer: { ingress: ofRed.map((ip) => ({ ip })) } } });
+    await cluster.apply(service('front', 'ingress', loadPorts, { externalIPs: front, externalTrafficPolicy: 'Local' }));
+    await cluster.kubectl(
+      '-n',
+      'red',
+      'patch',
+      'service/loads',
+      '--type=merge',
+      '-p',
+      '{"spec":{"type":"LoadBalancer","externalTrafficPolicy":"Local"}}',
+    );
+    await cluster.kubectl('-n', 'red', 'patch', 'service/loads', '--subresource=status', '--type=merge', '-p', status);
+    for (const addresses of [front, ofRed]) await assertCarries(blue.netns, addresses, port);
+  });
+
   it('send large TCP writes, fragments and SCTP through their own node', async () => {
     await cluster.apply(scene.openVpc('red', { allowedPrivateCidrs: ['172.30.0.0/24', 'fd30::/64'] }));
     await assertCarries(scene.red.netns, privateHost, port);
