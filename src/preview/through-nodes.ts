@@ -20,15 +20,21 @@ export function openingsOfService(world: World<Inputs>, key: string, namesNodes 
   const sharing = listingVpcOf(world, key, 'sharedServices');
   const namespaces = sharing === undefined ? [] : clientNamespacesOf(world, sharing, key);
   const exposing = listingVpcOf(world, key, 'exposedServices');
-  const nodes =
-    exposing === undefined ? [] : (exposingNodes(world, exposing) ?? (namesNodes ? world.all('Node') : undefined));
   return [
-    ...(nodes?.map((node) => `from outside through node ${node}`) ?? ['from outside through the nodes']),
+    ...(exposing === undefined ? [] : throughNodes(world, exposing, namesNodes)),
     ...namespaces.map((namespace) => `from namespace ${namespace} in Vpc default`),
     ...[...world.derive(accessOfTenants, key)].flatMap(([address, access]) =>
       typeof access === 'string' ? `from private Vpcs through ${address}` : [],
     ),
   ];
+}
+
+function throughNodes(world: World<Inputs>, vpc: string, namesNodes: boolean): readonly string[] {
+  const all = world.all('Node');
+  const nodes = exposingNodes(world, vpc) ?? (namesNodes ? all : undefined);
+  // A user may lack the permission to read Nodes.
+  if (!nodes || all.length === 0) return ['from outside through the nodes'];
+  return nodes.map((node) => `from outside through node ${node}`);
 }
 
 /** The entries of `allowedPrivateCidrs` that apply to a pod; `undefined` unless it leaves a private Vpc with a node's address. */

@@ -44,7 +44,7 @@ function serviceNote(world: World<Inputs>, key: string): string | undefined {
 
 function openingsNote(world: World<Inputs>, key: string): string | undefined {
   const openings = openingsOfService(world, key);
-  if (nodesServing(world, key)?.length === 0)
+  if (nodesServing(world, key)?.length === 0 && world.all('Node').length > 0)
     return 'The NodePorts do not answer, because exposedNodeSelector of the Vpc selects no node. The network admin must label a node.';
   if (openings.length > 0) return `The Service is reached ${firstNames(openings)}.`;
   const skipped = whySkipped(world, key);

@@ -19,6 +19,12 @@ export interface Hashes {
 /** On its own switch a client is known by its MAC. `ip_src` would send all IPv6 clients to one endpoint, and OVN 23.03 has no `ipv6_src`. */
 export const onSwitch: Hashes = { place: 'switch', client: ['eth_src'], connection: [] };
 
+/**
+ * Without fields, the datapath's cached flows name an OpenFlow group that ovn-controller deletes when the endpoints change. With them, no
+ * connection is lost then, but ovs-vswitchd handles the first packet of each. See docs/decisions/ovn-faults.md.
+ */
+export const byConnection: Hashes = { ...onSwitch, connection: ['eth_src', 'tp_src'] };
+
 /** `selection_fields` and `options`. */
 export function choiceColumns(
   world: World<Inputs>,
@@ -38,7 +44,8 @@ export const templateColumns = (
   service: ServiceFacts,
   protocol: Protocol,
   family: Family,
+  hashes: Hashes = onSwitch,
 ): Columns<'Load_Balancer'> => ({
-  selection_fields: new Set(service.affinitySeconds === undefined ? [] : onSwitch.client),
+  selection_fields: new Set(service.affinitySeconds === undefined ? hashes.connection : hashes.client),
   options: new Map([['template', 'true'], ['address-family', family], ...balancerOptions(protocol)]),
 });

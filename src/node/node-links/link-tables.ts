@@ -184,7 +184,7 @@ export const missingLinksTableOf = (device: string, cables: string): Table =>
       'type filter hook forward priority filter; policy accept;',
       families.map(
         (family) =>
-          `iifname "${device}" oifname != ${cables} ${toRelay('sharedServices', family)} ct direction original drop`,
+          `iifname "${device}" oifname != ${cables} ${toRelay('sharedServices', family)} ct direction original counter drop`,
       ),
     ),
   );

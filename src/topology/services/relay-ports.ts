@@ -29,18 +29,18 @@ export const isRelayedToClusterIP = ({ affinitySeconds, internalLocal }: Service
 
 /** Where the relays of a Service lead. Endpoints that are not ready have one too, so that it exists before a load balancer chooses it. */
 function targetsOf(world: World<Inputs>, service: string, field: RelayedList): readonly Omit<Relay, 'relayPort'>[] {
-  const toEndpoints = () =>
-    world
-      .derive(endpointsOfService, service)
-      .flatMap(({ address, family, ports, pod }) =>
-        ports.map(({ protocol, port }) => ({ service, family, protocol, address, port, ...(pod && { pod }) })),
-      );
+  const toEndpoints = world
+    .derive(endpointsOfService, service)
+    .flatMap(({ address, family, ports, pod }) =>
+      ports.map(({ protocol, port }) => ({ service, family, protocol, address, port, ...(pod && { pod }) })),
+    );
   const facts = field === 'exposedServices' ? world.get('Service', service) : undefined;
-  if (!facts || !isRelayedToClusterIP(facts)) return toEndpoints();
+  if (!facts || !isRelayedToClusterIP(facts)) return toEndpoints;
   const toClusterIPs = facts.clusterIPs.flatMap((address) =>
     facts.ports.map(({ protocol, port }) => ({ service, family: familyOf(address)!, protocol, address, port })),
   );
-  return [...toClusterIPs, ...(facts.externalLocal ? toEndpoints() : [])];
+  // The policy Local needs the relays of endpoints. So does the node's table from an earlier release, until the agent has replaced it.
+  return [...toClusterIPs, ...toEndpoints];
 }
 
 const recentRelays = (world: World<Inputs>, vpc: string, field: RelayedList): readonly Relay[] =>

@@ -12,7 +12,7 @@ import {
   twinTenants,
   untilAnswers,
 } from '../../support/bed/twin-tenants.ts';
-import { endpointSlices, service } from '../../support/expect/objects.ts';
+import { endpointSlices, namespaceNamed, service } from '../../support/expect/objects.ts';
 import { assertBlocked, tcp } from '../../support/packets/blocked.ts';
 import { untilSeen } from '../../support/packets/who-asks.ts';
 import { assertCarries, serveLoads } from '../loads.ts';
@@ -39,7 +39,10 @@ describe("private Vpcs through the nodes, on the kernel's datapath", function ()
         { type: 'NodePort' },
       ),
       ...endpointSlices('loads', 'red', loadPorts, [scene.red]),
-      scene.openVpc('red', { exposedServices: ['web', 'loads'].map((name) => ({ namespace: 'red', name })) }),
+      scene.openVpc('red', {
+        exposedServices: ['web', 'loads'].map((name) => ({ namespace: 'red', name })),
+        sharedServiceSelectors: [{ namespace: 'red', serviceSelector: {}, ...namespaceNamed('ingress') }],
+      }),
       scene.openVpc('blue'),
       ...tenants.map((name) => scene.subnetOf(name, { egress: { mode: 'Distributed' } })),
     );
@@ -64,6 +67,8 @@ describe("private Vpcs through the nodes, on the kernel's datapath", function ()
       await untilAnswers(scene.client.from, scene[name].clusterIPs, ports.name, name);
     }
     await assertCarries(scene.outside.netns, scene.addressesOf('n1'), nodePort);
+    const clusterIPs = await cluster.kubectl('-n', 'red', 'get', 'service/loads', '-o', 'jsonpath={.spec.clusterIPs}');
+    await assertCarries(scene.client.netns, JSON.parse(clusterIPs), port);
   });
 
   it('see the client with externalTrafficPolicy Local', async () => {

@@ -6,6 +6,7 @@ import { isInRanges, parseCidr } from '../../../src/net/cidr.ts';
 import { udpEndpoints } from '../../../src/node/services/udp-endpoints.ts';
 import { closedDoors } from '../../../src/preview/doors.ts';
 import { throughNodesPlan } from '../../../src/preview/plan/features/through-nodes.ts';
+import { openingsOfService } from '../../../src/preview/through-nodes.ts';
 import { serviceLinkPorts } from '../../../src/topology/addressing/service-links.ts';
 import { offersOfService } from '../../../src/topology/bgp/prefixes.ts';
 import { openDestinations, whyClosed } from '../../../src/topology/egress/open-destinations.ts';
@@ -230,6 +231,20 @@ describe('a private Vpc through the nodes', () => {
       assert.deepEqual(
         now.world.derive(offersOfService, 'red/web').map(({ nodes }) => nodes),
         [['n2']],
+      );
+    });
+
+    it("keeps a claim's selectors in its namespace, and takes clients and nodes from its class", () => {
+      const history = edge(start()).apply(
+        `VpcClass cloud {ranges: [{cidr: 10.64.0.0/16, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 256}, vpc: {${onEdge}}, grants: {exposedServices: true, sharedServices: {${named('ingress')}}}}`,
+        'Namespace shop with {labels: {subnetes.io/vpc-class: cloud}}',
+        'VpcClaim shop/main {exposedServiceSelectors: [{}], sharedServiceSelectors: [{}]}',
+        web('shop').replace('10.96.0.9', '10.96.0.30'),
+      );
+      assert.match(history.says('VpcClaim/shop/main'), /^Ready/);
+      assert.deepEqual(
+        ['shop/web', 'red/web'].map((key) => openingsOfService(history.now.world, key)),
+        [['from outside through node n2', 'from namespace ingress in Vpc default'], []],
       );
     });
 

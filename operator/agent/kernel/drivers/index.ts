@@ -24,6 +24,8 @@ export const createDrivers = (): readonly Driver[] => [
   wireGuardDriver,
   evpnDriver,
   new VxlanDriver(),
+  // A table must not send clients to an endpoint whose replies can't return yet.
+  replyFlowsDriver,
   new TableDriver(),
   new SysctlDriver(),
   checksumsDriver,
@@ -40,7 +42,6 @@ export const createDrivers = (): readonly Driver[] => [
   wireGuardPeersDriver,
   new KubeProxyDriver(),
   flowsDriver,
-  replyFlowsDriver,
   tunnelDevicesDriver,
   new ZoneLimitDriver(),
 ];
