@@ -101,40 +101,77 @@ const addressesIn: Derivation<Inputs, readonly ServiceAddress[]> = {
   },
 };
 
+/** Services in the order of some address of theirs. */
+type Sorted = readonly (readonly [value: bigint, service: ServiceAddress])[];
+
+/** {@link addressesIn} for one family, sorted so that a rule reads only the Services that concern it. */
+const sortedAddresses: Derivation<
+  Inputs,
+  Readonly<Record<'byAddress' | 'byEndpoint', Sorted>>,
+  [vpc: string, family: string]
+> = {
+  name: 'sortedServiceAddresses',
+  compute(world, vpc, family) {
+    const services = world.derive(addressesIn, vpc).filter(({ address }) => address.family === family);
+    const sorted = (by: (service: ServiceAddress) => bigint): Sorted =>
+      services.map((service) => [by(service), service] as const).sort(([a], [b]) => Number(a - b));
+    return {
+      byAddress: sorted(({ address }) => address.value),
+      byEndpoint: sorted(({ endpoints }) => endpoints[0]!.first),
+    };
+  },
+};
+
+function countBelow(sorted: Sorted, value: bigint): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (sorted[middle]![0] < value) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+const within = (sorted: Sorted, ranges: readonly Cidr[]): readonly ServiceAddress[] =>
+  ranges
+    .flatMap(({ first, last }) => sorted.slice(countBelow(sorted, first), countBelow(sorted, last + 1n)))
+    .map(([, service]) => service);
+
 /**
  * The addresses that a rule's ranges match in a Vpc. They include a Service if all its endpoints are in the ranges, and leave it out if none is.
- * @param ranges CIDRs of one family, with spaces between them
+ * @param ranges disjoint CIDRs of one family, with spaces between them
  */
 export const peerAddresses: Derivation<Inputs, readonly string[], [vpc: string, ranges: string]> = {
   name: 'peerAddresses',
   compute(world, vpc, ranges) {
     const peers = parseCidrs(ranges.split(' '));
     const isPeer = (inner: Cidr): boolean => peers.some((peer) => peer.prefix <= inner.prefix && overlaps(peer, inner));
-    const explicit = peers.filter((peer) => namesClusterIPs(world, peer));
-    const [added, removed, inside, outside]: [Address[], Address[], Address[], Address[]] = [[], [], [], []];
-    for (const { address, endpoints } of world.derive(addressesIn, vpc)) {
-      const has = (range: Cidr): boolean => contains(range, address);
-      if (peers.some(has)) (endpoints.some(isPeer) || explicit.some(has) ? inside : removed).push(address);
-      else (endpoints.every(isPeer) ? added : outside).push(address);
-    }
+    const { byAddress, byEndpoint } = world.derive(sortedAddresses, vpc, peers[0]!.family);
+    const wide = peers.filter((peer) => !namesClusterIPs(world, peer));
+    const removed = within(byAddress, wide).filter(
+      ({ isClusterIP, endpoints }) => isClusterIP && !endpoints.some(isPeer),
+    );
+    const added = within(byEndpoint, peers).filter(
+      ({ address, endpoints }) => endpoints.every(isPeer) && !isPeer(networkOfOne(address)),
+    );
     const reserved = parseCidrs(serviceCidrsIn(world, vpc));
-    const holes = widen(removed, [...inside, ...added], reserved);
-    const further = widen(added, [...outside, ...removed], reserved);
-    return [...peers.flatMap((peer) => without(peer, holes)), ...further].map(formatCidr).sort(compare);
+    const holes = widen(removed, byAddress, reserved);
+    const rest = peers.flatMap((peer) => (wide.includes(peer) ? without(peer, holes) : peer));
+    return [...rest, ...widen(added, byAddress, reserved)].map(formatCidr).sort(compare);
   },
 };
 
-/** Few networks that hold all `wanted` addresses and no `unwanted` one. Further addresses are included only inside the `reserved` ranges. */
-function widen(wanted: readonly Address[], unwanted: readonly Address[], reserved: readonly Cidr[]): readonly Cidr[] {
+/** Few networks that hold some Services and no other. Unused addresses are included only inside the `reserved` ranges. */
+function widen(some: readonly ServiceAddress[], all: Sorted, reserved: readonly Cidr[]): readonly Cidr[] {
+  const wanted = some.map(({ address }) => address);
   const single = wanted.filter((address) => !reserved.some((range) => contains(range, address)));
-  return [...single.map(networkOfOne), ...reserved.flatMap((range) => bisect(range, wanted, unwanted))];
+  return [...single.map(networkOfOne), ...reserved.flatMap((range) => bisect(range, wanted, all))];
 }
 
-function bisect(range: Cidr, wanted: readonly Address[], unwanted: readonly Address[]): readonly Cidr[] {
-  const ours = wanted.filter((address) => contains(range, address));
-  if (ours.length === 0) return [];
-  const others = unwanted.filter((address) => contains(range, address));
-  if (others.length === 0) return [range];
+function bisect(range: Cidr, wanted: readonly Address[], all: Sorted): readonly Cidr[] {
   const { family, first, last, prefix } = range;
-  return [first, last].flatMap((value) => bisect(networkAround({ family, value }, prefix + 1), ours, others));
+  const inside = wanted.filter((address) => contains(range, address));
+  if (inside.length === 0) return [];
+  if (inside.length >= countBelow(all, last + 1n) - countBelow(all, first)) return [range];
+  return [first, last].flatMap((value) => bisect(networkAround({ family, value }, prefix + 1), inside, all));
 }
