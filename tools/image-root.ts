@@ -37,7 +37,12 @@ export async function copyPrograms(root: string, paths: readonly string[]): Prom
     programs.add(await realpath(path));
     await copyInto(root, path);
   }
-  await Promise.all([...(await librariesOf([...programs]))].map((path) => copyInto(root, path)));
+  await copyLibraries(root, [...programs]);
+}
+
+/** Copies the libraries of this system that some programs load. */
+export async function copyLibraries(root: string, programs: readonly string[]): Promise<void> {
+  await Promise.all([...(await librariesOf(programs))].map((path) => copyInto(root, path)));
 }
 
 /** Puts a name for a program, where this system leaves that to Debian's alternatives. */

@@ -152,6 +152,7 @@ export const debianSets = {
     dependencies: /^linux-image-\d.*64$/,
   },
   prometheus: { suite: 'bookworm', packages: ['prometheus'] },
+  'node-exporter': { suite: 'bookworm', packages: ['prometheus-node-exporter'] },
 } as const satisfies Readonly<Record<string, DebianSet>>;
 
 export type DebianSetName = keyof typeof debianSets;
@@ -166,6 +167,8 @@ export const condaSets = {
   kubeadm: ['node', 'server', 'client'].map((part) => `kubernetes-${part}=${kubeadmRelease}`),
   helm: ['kubernetes-helm>=4,<5'],
   talos: ['talosctl>=1.12,<1.14'],
+  // Debian's Prometheus lacks the service discovery for Kubernetes.
+  'add-ons': ['traefik>=3,<4', 'prometheus'],
   argocd: ['argocd-cli>=3,<4', 'redis-server'],
   // Older ones ask for EndpointSlices in a version that Kubernetes has removed.
   coredns: ['coredns>=1.8.4'],

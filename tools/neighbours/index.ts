@@ -1,4 +1,5 @@
 // The programs of other projects that "make test-neighbours" runs together with Subnetes.
+import { addOnImages } from './add-ons.ts';
 import { kubeVirtAndMultus } from './kubevirt/build.ts';
 import { fromConda, fromGoModule, type ProgramSource } from './sources.ts';
 
@@ -11,6 +12,7 @@ export const modules = {
 } as const;
 
 export const neighbours = {
+  addOns: addOnImages,
   argocd: fromConda('argocd', ['argocd', 'redis-server']),
   certManager: fromGoModule(modules.certManager, [{ name: 'cert-manager-webhook', source: './cert-manager-webhook' }]),
   flux: fromGoModule(modules.flux, [{ name: 'kustomize-controller', source: modules.flux }]),
