@@ -98,6 +98,7 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       interfaces: 'All',
       vpc: {
         clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
+        exposedNodeSelector: selector,
         allowedPrivateCidrs: ['10.20.0.0/16'],
         connectionsPerNode: 100,
       },
@@ -138,6 +139,8 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       peers,
       exposedServices: ['web'],
       sharedServices: ['web'],
+      exposedServiceSelectors: [selector],
+      sharedServiceSelectors: [selector],
       allocated: {
         subnets: [{ name: 'web', cidrs: ['10.64.0.0/23'], gateways: ['10.64.0.1'] }],
         addresses: ['192.0.2.100'],
@@ -161,6 +164,9 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       clusterServices: [{ namespace: 'kube-system', name: 'kube-dns' }],
       servicesForNodes: [{ namespace: 'ingress', name: 'admission' }],
       exposedServices: [{ namespace: 'red', name: 'web' }],
+      exposedServiceSelectors: [{ namespace: 'red', serviceSelector: selector }],
+      exposedNodeSelector: selector,
+      sharedServiceSelectors: [{ namespace: 'red', serviceSelector: selector, namespaceSelector: selector }],
       sharedServices: [{ namespace: 'red', name: 'web', namespaceSelector: selector }],
       allowedPrivateCidrs: ['10.20.0.0/16'],
       connectionsPerNode: 100,
