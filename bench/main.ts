@@ -22,6 +22,7 @@
 //   failover      CHASSIS=20 beside FAILOVER_PODS=2000;  FAILOVERS=3
 //   node-services SERVICES=500,5000;  SERVICE_CHANGES=50 of each sort
 //   node-ports    NODE_PORTS=5000 on a node;  DOOR_PORTS=50 at the addresses of NODES=100 in OVN
+//   platform-access  TENANTS=100 with two dual-stack Subnets and Services each, and clients on three nodes
 //   first-packet  IN_PLACE=100,10000 pods, beyond 1,000 copies in SUBNETS=300;  FIRST_PACKETS=50 of each sort;  CHURN_ROUNDS=3
 //   pod-start     LONE_PODS=4 one by one, and BURST=50 at once, in START_ROUNDS=3
 //   beside        BESIDE_LONE_PODS=3 one by one, and BESIDE_BURST=10 at once, in BESIDE_ROUNDS=3
@@ -49,6 +50,7 @@ import { type Finding, type ItemName, itemNames, judged } from './measurement.ts
 import { nodeCost, nodeSubnet, nodeTenants } from './node-cost.ts';
 import { nodePorts } from './node-ports.ts';
 import { nodeServices } from './node-services.ts';
+import { platformAccess } from './platform-access.ts';
 import { podStart } from './pod-start.ts';
 import { goalText, type ItemResult, writeReport } from './report.ts';
 import { memory, restart } from './restart.ts';
@@ -72,6 +74,7 @@ const items: Readonly<Record<ItemName, { readonly title: string; readonly measur
   images: { title: 'Images', measure: images },
   'node-services': { title: 'What a changed Service costs an agent', measure: nodeServices },
   'node-ports': { title: 'What node ports cost', measure: nodePorts },
+  'platform-access': { title: 'What platform access costs', measure: platformAccess },
   'first-packet': { title: 'From a bound pod to its first packet', measure: firstPacket },
   'pod-start': { title: 'From a new pod until it is Ready', measure: podStart },
   beside: { title: 'Unrelated pods beside another network plugin', measure: beside },

@@ -15,6 +15,7 @@ export const itemNames = [
   'images',
   'node-services',
   'node-ports',
+  'platform-access',
   'first-packet',
   'pod-start',
   'beside',

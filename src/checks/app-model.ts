@@ -1,10 +1,12 @@
 /** Everything that the checks and the assertions know of an App: its objects, and stand-ins for what is deployed in another way. */
+
 import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 import type { IPSpec, LabelSelector } from '../api/index.ts';
 import type { ManifestDocument, ManifestObject } from '../manifests/documents.ts';
 import { assumedServices } from '../preview/assumed-services.ts';
 import { fieldFindings, type LintFinding } from '../preview/lint/lint.ts';
+import type { Simulation } from '../preview/simulation.ts';
 import { type AppObject, namespaceOf, objectsOf, type Workload, workloadsOf } from './app-objects.ts';
 import { assumedNetwork } from './assumed-network.ts';
 import { assumedPods } from './assumed-pods.ts';
@@ -56,6 +58,12 @@ export function modelOf(app: IConstruct): AppModel {
   const services = assumedServices(manifests, new Set([...existing, ...offered]));
   const assumed = [...assumedNetwork(manifests, existing), ...services, ...assumedPods(known)];
   return { ...known, refused, assumed };
+}
+
+/** Whether a Vpc comes from a VpcClaim whose VpcClass the App does not describe. */
+export function hasAssumedClass({ assumed }: AppModel, { world }: Simulation, vpc: string): boolean {
+  const name = world.get('VpcClaim', world.get('Vpc', vpc)?.part?.claim ?? '')?.granted?.class;
+  return assumed.some(({ kind, metadata }) => kind === 'VpcClass' && metadata.name === name);
 }
 
 function tiersOf(app: IConstruct, objects: readonly AppObject[]): readonly TierModel[] {

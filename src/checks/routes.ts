@@ -1,4 +1,5 @@
 /** Where the pods of a simulation are, and what stops a connection between two of them. */
+
 import type { LabelSelector } from '../api/index.ts';
 import { type Obstacle, Obstacles } from '../flows/traffic/obstacles.ts';
 import type { Inputs } from '../model/facts.ts';
@@ -10,6 +11,7 @@ import { type PodNetwork, podNetwork } from '../preview/pod-network.ts';
 import type { Simulation } from '../preview/simulation.ts';
 import type { Derivation, World } from '../store/store.ts';
 import { reachesPeer } from '../topology/peerings/peerings.ts';
+import { isRoutedForPlatform } from '../topology/platform-access/reach.ts';
 
 /** A pod that has an address. Its key is `namespace/name`. */
 export type PlacedPod = PodNetwork & { readonly key: string };
@@ -53,6 +55,7 @@ export function obstaclesBetween(simulation: Simulation, from: End, to: End, tra
   const flow: Flow = { ...ends, ...traffic, time: '', verdict: 'Allowed', decidedBy: [] };
   const obstacles = new Obstacles(simulation).of(flow, [from.pod?.key, to.pod?.key]);
   if (!from.pod || !to.pod || from.pod.vpc === to.pod.vpc) return obstacles;
+  if (isRoutedForPlatform(simulation.world, from.pod.vpc, to.pod.vpc, to.address)) return obstacles;
   if (reachesPeer(simulation.world, to.pod.vpc, from.pod.vpc, from.address)) return obstacles;
   const cause = `no VpcPeering leads the replies from Vpc ${to.pod.vpc} to Subnet ${from.pod.subnet}`;
   return [...obstacles, { at: 'route', cause }];

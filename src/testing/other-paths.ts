@@ -1,4 +1,5 @@
 /** Paths between two ends that the simulation does not follow. Each function names one that may be open although the direct path is closed. */
+
 import { defaultName } from '../api/group.ts';
 import type { End, PlacedPod, Traffic } from '../checks/routes.ts';
 import type { ServiceSpec } from '../manifests/server/service.ts';
@@ -14,6 +15,7 @@ import type { Simulation } from '../preview/simulation.ts';
 import { hasNodePorts } from '../topology/addressing/join-network.ts';
 import { attachmentsFor } from '../topology/attachments/attachments.ts';
 import { peersOf } from '../topology/peerings/peerings.ts';
+import { hasPlatformAccess } from '../topology/platform-access/ranges.ts';
 import { listedServices } from '../topology/services/listed-services.ts';
 
 const specOf = ({ objects }: Simulation, key: string): ServiceSpec => objects.get(`Service/${key}`)?.spec ?? {};
@@ -113,6 +115,8 @@ export function attachmentBetween({ world }: Simulation, from: End, to: End): st
     const [left, right] = [world.get('Subnet', one), world.get('Subnet', other)];
     if (one === other || !left || !right || isPhysical(left) || isPhysical(right)) return true;
     const [vpc, peer] = [left.spec.vpc, right.spec.vpc];
+    const both = [vpc, peer];
+    if (both.includes(defaultName) && both.some((each) => world.derive(hasPlatformAccess, each ?? ''))) return true;
     return vpc !== undefined && (vpc === peer || world.derive(peersOf, vpc).some((side) => side.vpc === peer));
   };
   for (const [own, other] of [

@@ -1,6 +1,7 @@
 /** Decides single connections with the code of `subnetes plan`. It throws where only a cluster knows, so that no assertion passes by luck. */
+
 import { defaultName } from '../api/group.ts';
-import type { AppModel } from '../checks/app-model.ts';
+import { type AppModel, hasAssumedClass } from '../checks/app-model.ts';
 import { type End, obstaclesBetween, type PlacedPod, type Traffic } from '../checks/routes.ts';
 import { isPhysical } from '../model/addressing/physical.ts';
 import { familyOf } from '../net/address.ts';
@@ -12,6 +13,8 @@ import { acceptedSubnetsOf } from '../topology/addressing/subnets.ts';
 import type { EgressPath } from '../topology/egress/egress-paths.ts';
 import { gatewayWay } from '../topology/egress/gateways.ts';
 import { closedUdpPorts, whyClosed } from '../topology/egress/open-destinations.ts';
+import { platformVpcAt } from '../topology/platform-access/ranges.ts';
+import { isRoutedForPlatform } from '../topology/platform-access/reach.ts';
 import { holds } from '../topology/services/pool-selection.ts';
 import { podOfUnknownAddress } from './chosen-addresses.ts';
 import { attachmentBetween, serviceBetween, unfollowedFloatingAddress } from './other-paths.ts';
@@ -47,6 +50,12 @@ export function verdictOn(model: AppModel, simulation: Simulation, from: End, to
   if (service) undecidable(`${service} may lead to the pod, and the simulation does not follow Services`);
   const attachment = attachmentBetween(simulation, from, to);
   if (attachment) undecidable(`${attachment} may carry it, and the simulation follows only eth0`);
+  const isOnlyUnrouted = (): boolean =>
+    obstaclesBetween(simulation, from, to, traffic).every(
+      ({ at, isUnsure }) => at === 'route' || at === 'subnet' || isUnsure,
+    );
+  if (from.pod?.vpc === defaultName && to.pod && hasAssumedClass(model, simulation, to.pod.vpc) && isOnlyUnrouted())
+    undecidable("the VpcClass of the server's network may have platformAccess. Describe it with existingManifests");
   return direct;
 }
 
@@ -111,7 +120,7 @@ function checkIsNoService({ world, objects }: Simulation, address: string): void
 export function checkIsOutside(simulation: Simulation, pod: PlacedPod, address: string): void {
   const { world } = simulation;
   const own = world.derive(acceptedSubnetsOf, pod.vpc).flatMap((name) => world.get('Subnet', name)!.spec.cidrs);
-  if (isIn([...own, ...pod.reaches], address))
+  if (isIn([...own, ...pod.reaches], address) || (pod.vpc === defaultName && platformVpcAt(world, address)))
     undecidable(
       `${address} is inside a range that Vpc ${pod.vpc} routes. Pass the tier or the pod instead of its address`,
     );
@@ -141,6 +150,8 @@ function routeVerdict(simulation: Simulation, from: End, to: End, traffic: Traff
   if (!to.pod) return outbound(simulation, from.pod!, to.address, traffic);
   if (!from.pod) return inbound(simulation, to.pod, from.address);
   const [own, other] = [from.pod.vpc, to.pod.vpc];
+  if (isRoutedForPlatform(simulation.world, own, other, to.address))
+    return { allowed: true, reason: `platformAccess of Vpc ${other} selects the client` };
   return {
     allowed: true,
     reason: own === other ? `both are in Vpc ${own}` : `the Vpcs ${own} and ${other} are peered`,

@@ -1,6 +1,8 @@
 /** Whether two pods are in Vpcs that nothing connects. An address does not say that: another pod may have the same one in the sender's Vpc. */
-import { type IP, kinds, type Subnet, type VpcPeering } from '../../../src/api/index.ts';
+
+import { defaultName, type IP, kinds, type Subnet, type Vpc, type VpcPeering } from '../../../src/api/index.ts';
 import { KubeError } from '../../../src/kube/index.ts';
+import { isWithin } from '../../../src/net/cidr.ts';
 import type { Api } from '../cluster/api.ts';
 import { interfacesOf, type PodName } from '../cluster/pod-interfaces.ts';
 
@@ -11,9 +13,13 @@ export async function separateVpcs(
   other: PodName,
 ): Promise<readonly [string, string] | undefined> {
   try {
-    const [senders, receivers] = await Promise.all([vpcsOf(api, one), vpcsOf(api, other)]);
-    const pairs = senders.flatMap((from) => receivers.map((to) => [from, to] as const));
+    const [senders, receivers] = await Promise.all([subnetsOf(api, one), subnetsOf(api, other)]);
+    const pairs = senders.flatMap((from) => receivers.map((to) => [from.vpc, to.vpc] as const));
     if (pairs.length === 0 || pairs.some(([from, to]) => from === to)) return undefined;
+    for (const { vpc, cidrs } of senders.some(({ vpc }) => vpc === defaultName) ? receivers : []) {
+      const reached = ((await api.find(kinds.Vpc, vpc)) as unknown as Vpc | undefined)?.status?.platformAccess?.cidrs;
+      if (reached?.some((range) => cidrs.some((cidr) => isWithin(range, cidr)))) return undefined;
+    }
     const peerings = await api.listAll<VpcPeering>(kinds.VpcPeering);
     const joined = peerings.some(
       ({ spec }) =>
@@ -26,8 +32,11 @@ export async function separateVpcs(
   }
 }
 
-/** The Vpc of eth0, or those of all our interfaces if eth0 belongs to another plugin. */
-async function vpcsOf(api: Api, { namespace, name }: PodName): Promise<readonly string[]> {
+/** The Subnet of eth0, or those of all our interfaces if eth0 belongs to another plugin. */
+async function subnetsOf(
+  api: Api,
+  { namespace, name }: PodName,
+): Promise<readonly { readonly vpc: string; readonly cidrs: readonly string[] }[]> {
   const isMain = ({ spec }: IP): boolean => !spec.floating && (spec.interface ?? 'eth0') === 'eth0';
   const named = await api.listAll<IP>(kinds.IP, { namespace, fieldSelector: `spec.target.name=${name}` });
   const own =
@@ -36,5 +45,8 @@ async function vpcsOf(api: Api, { namespace, name }: PodName): Promise<readonly 
     (await api.listAll<IP>(kinds.IP, { namespace })).find((ip) => ip.status?.pod === name && isMain(ip));
   const ips = own ? [own] : await interfacesOf(api, { namespace, name });
   const subnets = await Promise.all(ips.map(({ spec }) => api.find(kinds.Subnet, spec.subnet)));
-  return subnets.flatMap((subnet) => (subnet as unknown as Subnet | undefined)?.spec.vpc ?? []);
+  return subnets.flatMap((subnet) => {
+    const { vpc, cidrs = [] } = (subnet as unknown as Subnet | undefined)?.spec ?? {};
+    return vpc === undefined ? [] : [{ vpc, cidrs }];
+  });
 }

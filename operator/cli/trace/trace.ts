@@ -1,4 +1,5 @@
 /** `subnetes trace`: what becomes of a packet between two ends, and who decided it. */
+import { defaultName } from '../../../src/api/group.ts';
 import { type InspectionPacket, type InspectionStatus, systemNamespace } from '../../../src/api/index.ts';
 import { idleSenderAnswer } from '../../../src/explain/trace/idle-sender.ts';
 import type { PodFacts } from '../../../src/model/kubernetes/kubernetes.ts';
@@ -90,7 +91,11 @@ async function byTemplate(
 
 /** The answer about two pods whose Vpcs nothing connects. */
 function apart(sender: NamedEnd, receiver: NamedEnd, [from, to]: readonly [string, string]): InspectionStatus {
-  const answer = `Dropped: ${sender.title} is in Vpc ${from}, and ${receiver.title} in Vpc ${to}. Create a VpcPeering to connect them.`;
+  const oneWay =
+    from === defaultName
+      ? ` For one direction only, let platformAccess of Vpc ${to} cover the sender and the receiver's Subnet.`
+      : '';
+  const answer = `Dropped: ${sender.title} is in Vpc ${from}, and ${receiver.title} in Vpc ${to}. Create a VpcPeering to connect them.${oneWay}`;
   return { verdict: 'Dropped', answer, decidedBy: [], hops: [] };
 }
 

@@ -15,6 +15,7 @@ import { floodLimitView } from './flood-limit.ts';
 import { hybridView } from './hybrid.ts';
 import { machinesView } from './machines.ts';
 import { peeringsView } from './peerings.ts';
+import { platformAccessView } from './platform-access.ts';
 import { podsView } from './pods.ts';
 import { policiesView } from './policies.ts';
 import { servicesView } from './services.ts';
@@ -34,6 +35,7 @@ const views = [
   tenancyView,
   servicesView,
   throughNodesView,
+  platformAccessView,
   bgpView,
   clustersView,
   clustersetView,

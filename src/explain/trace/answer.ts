@@ -301,6 +301,8 @@ function placeOf({ rows, names }: Story, step: Step | undefined): Omit<Inspectio
   if (type === 'link') return place('Vpc', key, (vpc) => `link of ${vpc} to its nodes`);
   if (type === 'services') return place('Vpc', key, (vpc) => `link of the nodes into ${vpc}`);
   if (type === 'gateway-link') return place('Gateway', key, (gateway) => `link of ${gateway} to its node`);
+  if (type === 'platform') return { at: `platform router of node ${key}` };
+  if (type === 'platform-link') return place('Vpc', key, (vpc) => `platform link of ${vpc}`);
   if (type === 'vpc') return place('Vpc', key, (vpc) => `router of ${vpc}`);
   if (type === 'join') return place('Vpc', key, (vpc) => `nodes' network of ${vpc}`);
   if (type === 'peering')

@@ -15,12 +15,15 @@ import { dnsService } from '../../topology/services/dns-service.ts';
 import { addressesOfService, serviceRoutes } from '../../topology/services/services.ts';
 import { pathOf } from './egress.ts';
 import type { Step } from './ovn-trace.ts';
+import { foreignServiceDrop, platformDrop } from './platform-access.ts';
 import { type AclRow, aclsBehind } from './rows.ts';
 import { type Decider, type Ending, onPort, podOfPort, type Story, trafficOf } from './story.ts';
 
 /** The reason for a packet that OVN dropped or refused. */
 export function dropReason(story: Story): Ending {
   const { trace, rows } = story;
+  const atBorder = platformDrop(story);
+  if (atBorder) return atBorder;
   const last = trace.steps.at(-1);
   if (trace.ending.kind === 'reject')
     return {
@@ -152,7 +155,7 @@ function unserved(story: Story): Ending {
   const { world, names, packet } = story;
   const service = world.get('Service', packet.to.key ?? '');
   if (packet.to.kind !== 'Service' || !service)
-    return plain(`Dropped: no Service has the address ${packet.to.address}.`);
+    return foreignServiceDrop(story) ?? plain(`Dropped: no Service has the address ${packet.to.address}.`);
   const by: readonly Decider[] = [['Service', packet.to.key ?? '']];
   const name = names.end(packet.to);
   if (packet.protocol === 'ICMP')

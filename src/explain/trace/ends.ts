@@ -1,5 +1,6 @@
 /** Who has an address, as seen from a Vpc: the two ends of a traced packet. */
 
+import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { ipsByAddress, subnetsOfVpc } from '../../model/indexes.ts';
 import { familyOf } from '../../net/address.ts';
@@ -10,8 +11,10 @@ import { presentPodKey } from '../../topology/addressing/ip.ts';
 import { holderOf } from '../../topology/addressing/virtual-ips.ts';
 import { forwardedByHop } from '../../topology/peerings/forwarding.ts';
 import { peersOf, reachesPeer } from '../../topology/peerings/peerings.ts';
+import { platformPeers } from '../../topology/platform-access/reach.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { hostPortsAt, serviceWithNodePort } from '../../topology/services/node-doors.ts';
+import { platformRoutes } from '../../topology/services/platform-services.ts';
 import { serviceInVpcs } from '../../topology/services/service-vpcs.ts';
 import { addressesOfService } from '../../topology/services/services.ts';
 import { sharedInDefaultVpc } from '../../topology/services/shared-services.ts';
@@ -77,10 +80,11 @@ export function endAt(world: World<Inputs>, vpc: string, address: string, asked?
   );
 }
 
-/** The pod that has an address in a Vpc that a VpcPeering connects with this one. */
+/** The pod that has an address in a Vpc that a VpcPeering or platform access connects with this one. */
 export function podAcross(world: World<Inputs>, vpc: string, address: string): End | undefined {
   const side = world.derive(peersOf, vpc).find((each) => reachesPeer(world, vpc, each.vpc, address));
-  return side && podAt(world, side.vpc, address);
+  const other = side ?? platformPeers(world, vpc).find(({ reached }) => isInRanges(reached, address));
+  return other && podAt(world, other.vpc, address);
 }
 
 /** The Service that has an address for the pods of a Vpc. Of several, the one with the port. */
@@ -100,6 +104,7 @@ export function serviceAt(
     // Vpcs without node attachment may use the Services' range for pods.
     const isUsed =
       (clusterIPs.includes(address) && sharedInDefaultVpc(world, key)?.vpc === vpc) ||
+      (clusterIPs.includes(address) && vpc === defaultName && world.derive(platformRoutes, key) !== undefined) ||
       world.derive(serviceInVpcs, key).some((each) => each.vpc === vpc) ||
       world.derive(clusterServices, vpc).some((each) => each.key === key);
     if (!isUsed) continue;

@@ -1,13 +1,17 @@
 /** A workload without a pod, such as a CronJob between two runs, has no port for ovn-trace. The policies can still judge its template. */
-import type { InspectionPacket } from '../../api/index.ts';
+
+import { defaultName, type InspectionPacket } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { PodFacts } from '../../model/kubernetes/kubernetes.ts';
 import { familyOf } from '../../net/address.ts';
 import { vpcOfPod } from '../../preview/doors.ts';
 import { addressIn } from '../../preview/plan/reach-probes.ts';
+import { platformRefusal } from '../../preview/platform-access.ts';
 import { type Party, partyPodOf, policyVerdict } from '../../preview/policy-verdict.ts';
 import type { World } from '../../store/store.ts';
 import { candidates } from '../../topology/addressing/subnet-selection.ts';
+import { platformVpcAt } from '../../topology/platform-access/ranges.ts';
+import { isAgainstPlatformAccess } from '../../topology/platform-access/reach.ts';
 import { hostPortsAt } from '../../topology/services/node-doors.ts';
 import { serviceRoutes } from '../../topology/services/services.ts';
 import type { PacketAnswer } from './answer.ts';
@@ -50,6 +54,13 @@ export function idleSenderAnswer(
       ranges.flatMap((cidr) => addressIn({ cidr }) ?? []),
       named.address,
     ) ?? '';
+  const tenant = vpc === defaultName ? platformVpcAt(world, target.address) : undefined;
+  const refusal =
+    tenant &&
+    platformRefusal(world, tenant, { pod: template, address, title: 'the pod' }, { ...transport, port: target.port });
+  if (refusal) return answer('Dropped', `Dropped: platformAccess of Vpc ${tenant} ${refusal}.`);
+  if (isAgainstPlatformAccess(world, vpc, named.address))
+    return answer('Dropped', 'Dropped: platformAccess works in one direction only.');
   const from = { address, pod: partyPodOf(world, template) };
   const host = endAt(world, vpc, target.address);
   const to = {

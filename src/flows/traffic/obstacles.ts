@@ -5,6 +5,7 @@ import type { Flow, FlowEnd } from '../../model/flows/flow.ts';
 import { ipsByTarget, podsOfNamespace, targetKey } from '../../model/indexes.ts';
 import { workloadOrSeries } from '../../model/kubernetes/workload.ts';
 import { type Address, familyOf, formatAddress } from '../../net/address.ts';
+import { platformRefusal } from '../../preview/platform-access.ts';
 import { type Party, type PolicyVerdict, policyVerdict } from '../../preview/policy-verdict.ts';
 import { closedBySubnet, isSubnetDefault } from '../../preview/words.ts';
 import { equal } from '../../store/equal.ts';
@@ -14,7 +15,8 @@ import { subnetNetwork } from '../../topology/addressing/subnets.ts';
 import { additionalIpsOfPod } from '../../topology/attachments/attachments.ts';
 import { egressOfInterface } from '../../topology/egress/egress-paths.ts';
 import { reachesPeer } from '../../topology/peerings/peerings.ts';
-import { closedPorts, openPortsOf } from '../../topology/policies/subnet-isolation.ts';
+import { isRoutedForPlatform } from '../../topology/platform-access/reach.ts';
+import { isPortOpen, openPortsOf } from '../../topology/policies/subnet-isolation.ts';
 import { clusterServices } from '../../topology/services/cluster-services.ts';
 import { peeringTowards } from '../../topology/services/remote-peerings.ts';
 import { type Backend, serviceRoutes } from '../../topology/services/services.ts';
@@ -132,7 +134,7 @@ export class Obstacles {
     ];
   }
 
-  #onTheWay(flow: Flow, { place: from }: Placed, receiver: Placed): readonly Obstacle[] {
+  #onTheWay(flow: Flow, { place: from, key = '' }: Placed, receiver: Placed): readonly Obstacle[] {
     const { world } = this.#known;
     const { place: to } = receiver;
     if (!from) return [];
@@ -143,12 +145,13 @@ export class Obstacles {
         isOutside && world.derive(egressOfInterface, from.ip).every(({ through }) => through === 'nothing');
       return isShut ? [{ at: 'route', cause: `nothing leaves Subnet ${from.subnet} for the outside` }] : [];
     }
-    if (from.vpc !== to.vpc && !reachesPeer(world, from.vpc, to.vpc, formatAddress(to.address)))
+    if (isRoutedForPlatform(world, from.vpc, to.vpc, formatAddress(to.address))) {
+      const sender = { pod: world.get('Pod', key), address: formatAddress(from.address), title: 'the client' };
+      const why = platformRefusal(world, to.vpc, sender, flow);
+      if (why !== undefined) return [{ at: 'route', cause: `platformAccess of Vpc ${to.vpc} ${why}` }];
+    } else if (from.vpc !== to.vpc && !reachesPeer(world, from.vpc, to.vpc, formatAddress(to.address)))
       return [{ at: 'route', cause: `no VpcPeering leads from Vpc ${from.vpc} to Subnet ${to.subnet}` }];
-    const open = openPortsOf(world, to.subnet, from.address);
-    const { protocol, port = 0 } = flow;
-    const hasPorts = protocol === 'TCP' || protocol === 'UDP' || protocol === 'SCTP';
-    return open === 'all' || (hasPorts && closedPorts({ protocol, port }, open).length === 0)
+    return isPortOpen(openPortsOf(world, to.subnet, from.address), flow)
       ? []
       : [{ at: 'subnet', cause: `Subnet ${to.subnet} is private` }];
   }

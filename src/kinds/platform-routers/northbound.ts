@@ -6,9 +6,10 @@
 import { defaultName } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import type { Family } from '../../net/address.ts';
-import { everything, formatCidr, gaps, without } from '../../net/cidr.ts';
+import { everything, formatCidr } from '../../net/cidr.ts';
 import { platformLinkAddresses } from '../../net/internal-ranges.ts';
 import { linkLocalOf, macOf } from '../../net/mac.ts';
+import { asMasked } from '../../net/masks.ts';
 import { chassisOfNode } from '../../node/attachments/node-attachments.ts';
 import { platformRouterName } from '../../northbound/names.ts';
 import { observed } from '../../northbound/observed.ts';
@@ -51,9 +52,8 @@ export function northbound(context: Northbound, world: World<Inputs>): Translati
   if (!gateway) return { resolved: false, output: nothing };
   const rows = [
     ...families.map((family) => {
-      // Every node has a flow for each network of the set, so adjacent ranges are merged.
-      const merged = without(everything(family), gaps(everything(family), ranges));
-      const columns = { name: tenantSet(context, family), addresses: new Set(merged.map(formatCidr)) };
+      // Every node has a flow for each entry of the set.
+      const columns = { name: tenantSet(context, family), addresses: new Set(asMasked(ranges, family)) };
       return row(context, 'Address_Set', owner, family, columns);
     }),
     // A packet for a tenant goes to a platform router or is dropped. It never leaves for another host with that address.

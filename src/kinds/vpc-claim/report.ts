@@ -14,6 +14,7 @@ import { activeNodeAddresses } from '../../topology/egress/node-gateways.ts';
 import { misplacedVerdict, olderPodsVerdict } from '../../topology/misplaced-pods/eviction.ts';
 import { podsElsewhere } from '../../topology/misplaced-pods/misplaced-pods.ts';
 import { droppingNextHop } from '../../topology/peerings/dropping-hops.ts';
+import { coveredSubnets } from '../../topology/platform-access/ranges.ts';
 import { awaitedPeer, boundPeers } from '../../topology/self-service/consent.ts';
 import { changeOf, expansionOf } from '../../topology/self-service/expansion.ts';
 import { claimRefusal } from '../../topology/self-service/grants.ts';
@@ -127,7 +128,17 @@ function ready(world: World<Inputs>, claim: Claim): Verdict {
       );
   }
   const vpc = claim.granted?.routes && world.get('Vpc', partName(claim.meta));
-  return verdict('Ready', undefined, vpc?.part ? droppingNextHop(world, vpc) : '');
+  const notes = [vpc?.part ? droppingNextHop(world, vpc) : '', platformNote(world, claim)];
+  return verdict('Ready', undefined, notes.filter(Boolean).join(' '));
+}
+
+/** The Subnets that the class's platform access leaves out. */
+function platformNote(world: World<Inputs>, { meta, granted }: Claim): string {
+  if (!granted || !world.get('VpcClass', granted.class)?.spec.vpc?.platformAccess) return '';
+  const covered = coveredSubnets(world, partName(meta));
+  const names = granted.ranges.map(({ name }) => name).filter((name) => !covered.includes(partName(meta, name)));
+  if (names.length === 0) return '';
+  return `The platform's add-ons do not reach Subnet ${firstNames(names)}, because platformAccess covers only automatic ranges. Run the pods in a Subnet without cidrs, or use sharedServices.`;
 }
 
 function statusOf(world: World<Inputs>, claim: Claim): Report['status'] {

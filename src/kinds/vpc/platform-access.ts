@@ -3,10 +3,16 @@
 import type { Verdict, VpcPlatformAccessStatus } from '../../api/index.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { type Finding, firstNames } from '../../model/verdict.ts';
-import { formatCidr } from '../../net/cidr.ts';
+import { formatCidr, overlaps } from '../../net/cidr.ts';
 import type { World } from '../../store/store.ts';
 import { clientNodesOf, mostClientNodes } from '../../topology/platform-access/clients.ts';
-import { clientRanges, overlaySubnetsOf, platformDecision } from '../../topology/platform-access/ranges.ts';
+import {
+  clientRanges,
+  coveredSubnets,
+  overlaySubnetsOf,
+  platformDecision,
+} from '../../topology/platform-access/ranges.ts';
+import { allowedSources } from '../../topology/policies/subnet-isolation.ts';
 import { servicesInEffect } from '../../topology/services/offered-services.ts';
 import { programmed } from '../programmed.ts';
 
@@ -69,6 +75,14 @@ function unservedClients(world: World<Inputs>, vpc: string): Finding | undefined
 function noteOf(world: World<Inputs>, vpc: string): string | undefined {
   if (clientNodesOf(world, vpc).served.length === 0)
     return 'platformAccess selects no running pod of the default Vpc. Pods with hostNetwork do not count.';
+  const { usable } = world.derive(clientRanges, vpc);
+  const closed = coveredSubnets(world, vpc).filter(
+    (name) =>
+      world.get('Subnet', name)!.spec.isolation.mode === 'Private' &&
+      !world.derive(allowedSources, name).some(({ range }) => usable.some((each) => overlaps(each, range))),
+  );
+  if (closed.length > 0)
+    return `The clients of platformAccess do not reach Subnet ${firstNames(closed)}, whose isolation.allowFrom does not list their Subnet.`;
   const shared = world.derive(servicesInEffect, vpc, 'sharedServices');
   if (shared.length === 0) return undefined;
   return `sharedServices, and not platformAccess, decides who reaches the ClusterIP of ${firstNames(shared)}.`;

@@ -21,6 +21,7 @@ import { policySlips } from './policy-slips.ts';
 import { roleFindings } from './role-findings.ts';
 import { serviceRangeFindings } from './service-range-findings.ts';
 import { servingFindings } from './serving.ts';
+import { wrongHostFindings } from './wrong-host-findings.ts';
 
 export { fieldFindings, type LintFinding };
 
@@ -114,6 +115,7 @@ function conflicts(
       ...servingFindings(simulation, object),
       ...serviceRangeFindings(simulation.world, object),
       ...defaultSubnetLabelFindings(simulation.world, object),
+      ...wrongHostFindings(simulation.world, object),
       ...policySlips(simulation.world, object),
       ...sizeFindings(simulation.world, object),
     ].map(({ field, ...finding }) => ({

@@ -6,7 +6,7 @@ import type { Derivation, World } from '../../store/store.ts';
 import { configOf } from '../addressing/join-network.ts';
 import { vpcsOfNamespace } from '../addressing/shares.ts';
 import { peersOf } from '../peerings/peerings.ts';
-import { platformSides } from '../platform-access/reach.ts';
+import { platformPeers } from '../platform-access/reach.ts';
 
 /** Minutes for which the controller keeps flows; 0 without a history. */
 export const historyMinutes = (world: World<Inputs>): number => configOf(world)?.spec.flowHistoryMinutes ?? 0;
@@ -44,8 +44,7 @@ export const isObserved: Derivation<Inputs, boolean> = {
   compute(world, name) {
     if (!world.derive(isObserving, '')) return false;
     if (historyMinutes(world) > 0) return true;
-    const platform = (['ingress', 'egress'] as const).flatMap((way) => platformSides(world, name, way, undefined));
-    const near = [name, ...[...world.derive(peersOf, name), ...platform].map(({ vpc }) => vpc)];
+    const near = [name, ...[...world.derive(peersOf, name), ...platformPeers(world, name)].map(({ vpc }) => vpc)];
     return world.derive(watched, '').some(({ namespace, vpc }) => {
       if (namespace !== undefined) return world.derive(vpcsOfNamespace, namespace).some((each) => near.includes(each));
       return vpc === undefined || near.includes(vpc);

@@ -57,8 +57,7 @@ export const vpcsReachedFrom: Derivation<Inputs, readonly string[]> = {
 };
 
 /** The sets of clients that a pod is in, by its labels. */
-export function clientSetsOfPod(world: World<Inputs>, key: string): readonly string[] {
-  const pod = world.get('Pod', key);
+export function clientSetsOfPod(world: World<Inputs>, pod: Inputs['Pod'] | undefined): readonly string[] {
   if (!pod || pod.hostNetwork) return [];
   return world
     .derive(setsOfNamespace, pod.meta.namespace)
@@ -66,7 +65,7 @@ export function clientSetsOfPod(world: World<Inputs>, key: string): readonly str
 }
 
 const clientSetsOfIP = (world: World<Inputs>, key: string, ip: IPFacts): readonly string[] =>
-  world.derive(ipPhase, key) === 'inUse' ? clientSetsOfPod(world, presentPodKey(world, ip)) : [];
+  world.derive(ipPhase, key) === 'inUse' ? clientSetsOfPod(world, world.get('Pod', presentPodKey(world, ip))) : [];
 
 /** Where a client runs, and since when it has its address. */
 interface Placement {

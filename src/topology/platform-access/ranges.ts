@@ -32,6 +32,12 @@ export const overlaySubnetsOf: Derivation<Inputs, readonly string[]> = {
   compute: (world, vpc) => world.list(subnetsOfVpc, vpc).filter((name) => !world.get('Subnet', name)!.spec.physical),
 };
 
+/** Those that the `platformAccess` of a Vpc asks for. */
+export function coveredSubnets(world: World<Inputs>, vpc: string): readonly string[] {
+  const access = world.get('Vpc', vpc)?.spec.platformAccess;
+  return access ? world.derive(overlaySubnetsOf, vpc).filter((name) => access.subnets?.includes(name) ?? true) : [];
+}
+
 /** The ranges of all Subnets of a Vpc. */
 export const subnetRangesOf: Derivation<Inputs, readonly Cidr[]> = {
   name: 'subnetRangesOf',
@@ -77,8 +83,8 @@ const installationObstacle: Derivation<Inputs, Finding | undefined> = {
   },
 };
 
-/** What keeps a new range from being unique, as a sentence. A tenant reads it in its VpcClaim, so it then names no other object. */
-function overlapOf(world: World<Inputs>, vpc: Inputs['Vpc'], subnet: string, range: Cidr): string | undefined {
+/** What keeps a new range from being unique, as a sentence. */
+function overlapOf(world: World<Inputs>, subnet: string, range: Cidr): string | undefined {
   const text = formatCidr(range);
   const wants = claimsOf('platform', [text], '');
   const other = world.derive(overlappingSubnets, '').get(`${subnet} ${text}`);
@@ -89,10 +95,8 @@ function overlapOf(world: World<Inputs>, vpc: Inputs['Vpc'], subnet: string, ran
       ...claimsOf('join', linkLocalAndInternal, "Subnetes' internal links"),
     ]);
   const onHost = hostNetworkOverlap(world, wants);
-  if (other === undefined && !clash && onHost === undefined) return undefined;
-  if (vpc.part) return `${text} overlaps another network of the cluster.`;
   if (other !== undefined) return `${text} overlaps Subnet ${other}.`;
-  return clash ? describeClash(clash) : `${onHost}.`;
+  return clash ? describeClash(clash) : onHost && `${onHost}.`;
 }
 
 /** The reachable ranges of a Vpc, and why one is missing. */
@@ -103,8 +107,7 @@ export const platformDecision: Derivation<
   name: 'platformDecision',
   compute(world, name) {
     const vpc = world.get('Vpc', name);
-    const access = vpc?.spec.platformAccess;
-    if (!access || vpc.spec.nodeAttachment) return { ranges: [] };
+    if (!vpc?.spec.platformAccess || vpc.spec.nodeAttachment) return { ranges: [] };
     let finding = world.derive(installationObstacle, '');
     if (finding) return { ranges: [], finding };
     // An object of the default Vpc can be accepted just before this Vpc's status is written. The default Vpc then keeps its range.
@@ -114,11 +117,11 @@ export const platformDecision: Derivation<
     ];
     const held = parseCidrs(vpc.platformCidrs).filter((cidr) => !ofDefault.some((each) => overlaps(each, cidr)));
     const ranges: Cidr[] = [];
-    for (const subnet of world.derive(overlaySubnetsOf, name).filter((each) => access.subnets?.includes(each) ?? true))
+    for (const subnet of coveredSubnets(world, name))
       for (const range of world.derive(rangesInEffect, subnet)) {
         // A Subnet that has grown keeps its earlier range in any case.
         const kept = held.filter((cidr) => isWithin(formatCidr(cidr), formatCidr(range)));
-        const overlap = kept[0]?.prefix === range.prefix ? undefined : overlapOf(world, vpc, subnet, range);
+        const overlap = kept[0]?.prefix === range.prefix ? undefined : overlapOf(world, subnet, range);
         ranges.push(...(overlap === undefined ? [range] : kept));
         if (overlap !== undefined)
           finding ??= {

@@ -6,7 +6,7 @@ import { platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
 import { type Cidr, isInRanges } from '../../net/cidr.ts';
 import { equal } from '../../store/equal.ts';
 import type { World } from '../../store/store.ts';
-import { clientEntries, clientNodesOf, clientSetsOfPod, vpcsReachedFrom } from './clients.ts';
+import { clientEntries, clientSetsOfPod, vpcsReachedFrom } from './clients.ts';
 import { clientRanges, hasPlatformAccess, platformRanges, platformVpcs, subnetRangesOf } from './ranges.ts';
 
 /** The other Vpc of a platform access. */
@@ -42,15 +42,20 @@ export function platformSides(
   return tenants.map((tenant) => sideOf(world, tenant, world.derive(platformRanges, tenant)));
 }
 
-/** The ports at which a pod of the default Vpc reaches the ranges of a Vpc. The list is empty if the pod is no client. */
-export function platformPortsOf(
-  world: World<Inputs>,
-  vpc: string,
-  pod: string,
-  address: string,
-): 'all' | readonly PortRange[] {
-  const isServed = !clientNodesOf(world, vpc).unserved.includes(world.get('Pod', pod)?.node ?? '');
-  if (!isServed || !isInRanges(world.derive(clientRanges, vpc).usable, address)) return [];
+/** The Vpcs at the other end of a Vpc's connections through platform access. */
+export const platformPeers = (world: World<Inputs>, vpc: string): readonly PlatformSide[] =>
+  platformSides(world, vpc, vpc === defaultName ? 'egress' : 'ingress', undefined);
+
+/** Whether platform access routes packets from one Vpc to an address of another, if their sender is a client. */
+export const isRoutedForPlatform = (world: World<Inputs>, from: string, to: string, address: string): boolean =>
+  from === defaultName && isInRanges(world.derive(platformRanges, to), address);
+
+/** Whether a connection from a Vpc to an address would pass its platform access in the wrong direction. */
+export const isAgainstPlatformAccess = (world: World<Inputs>, from: string, address: string): boolean =>
+  world.derive(hasPlatformAccess, from) && isInRanges(world.derive(clientRanges, from).usable, address);
+
+/** The ports that the entries of a Vpc open to a pod. The list is empty if no entry selects the pod. */
+export function platformPortsOf(world: World<Inputs>, vpc: string, pod: Inputs['Pod']): 'all' | readonly PortRange[] {
   const sets = clientSetsOfPod(world, pod);
   const entries = world
     .derive(clientEntries, vpc)

@@ -77,6 +77,15 @@ export function closedPorts(wanted: PortRange, open: OpenPorts): readonly PortRa
   return next <= last ? [...closed, { protocol, port: next, endPort: last }] : closed;
 }
 
+/** Whether some traffic is among the open ports. Protocols without ports pass only if all are open. */
+export function isPortOpen(
+  open: OpenPorts,
+  { protocol, port = 0 }: { readonly protocol: string; readonly port?: number | undefined },
+): boolean {
+  const hasPorts = protocol === 'TCP' || protocol === 'UDP' || protocol === 'SCTP';
+  return open === 'all' || (hasPorts && closedPorts({ protocol, port }, open).length === 0);
+}
+
 /** The ranges of a Subnet, as far as a Vpc reaches them: all of its own, and what a VpcPeering or platform access connects of another Vpc's. */
 function rangesOf(world: World<Inputs>, subnet: string, vpc: string): readonly Cidr[] {
   const other = world.derive(subnetNetwork, subnet);

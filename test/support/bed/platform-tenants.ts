@@ -1,14 +1,16 @@
 // Two private Vpcs with unique ranges, and pods of the default Vpc that their platformAccess selects or does not select.
+
 import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../expect/objects.ts';
 import { tcp, untilBlocked } from '../packets/blocked.ts';
+import { serveName } from '../packets/new-sockets.ts';
 import { serveSteady } from '../packets/steady.ts';
 import type { Runner } from '../packets/traffic.ts';
 import { serveWhoAsks, untilSeen } from '../packets/who-asks.ts';
 import type { Cluster, RunningPod } from './cluster.ts';
 
-/** At `who` every pod answers with the client's address, and at `steady` a tenant's pod also with its name. Services have their own ports. */
-export const ports = { who: 7000, steady: 7001 } as const;
-export const servicePorts = { who: 80, steady: 81 } as const;
+/** At `who` every pod answers with the client's address, and at the other ports a tenant's pod answers with its name. Services have their own ports. */
+export const ports = { who: 7000, steady: 7001, name: 7002 } as const;
+export const servicePorts = { who: 80, steady: 81, name: 82 } as const;
 
 export const tenantRanges = { red: ['10.71.0.0/24', 'fd71::/64'], blue: ['10.72.0.0/24', 'fd72::/64'] } as const;
 type Tenant = keyof typeof tenantRanges;
@@ -20,8 +22,10 @@ export const tenantVpc = (name: string, spec: Spec = {}) =>
 export const tenantSubnet = (name: Tenant, spec: Spec = {}) =>
   subnet(name, name, tenantRanges[name], { ...namespaceNamed(name), ...spec });
 
-const portsOf = ({ who, steady }: typeof ports | typeof servicePorts) => [
+const portsOf = ({ who, steady, name }: typeof ports | typeof servicePorts) => [
   { name: 'who', protocol: 'TCP', port: who },
+  { name: 'name-tcp', protocol: 'TCP', port: name },
+  { name: 'name-udp', protocol: 'UDP', port: name },
   { name: 'tcp', protocol: 'TCP', port: steady },
   { name: 'udp', protocol: 'UDP', port: steady },
 ];
@@ -66,6 +70,7 @@ export async function platformTenants(cluster: Cluster) {
     });
     await serveWhoAsks(cluster.bed.manifest, pod.netns, ports.who);
     if (app === 'web') await serveSteady(cluster.bed.manifest, pod.netns, name, ports.steady);
+    if (app === 'web') await serveName(cluster.bed.manifest, pod.netns, name, ports.name);
     return pod;
   };
   const tenant = async (name: Tenant, node: string): Promise<TenantPod> => {

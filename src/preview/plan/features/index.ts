@@ -11,6 +11,7 @@ import { egressPlan, floatingPlan } from './egress.ts';
 import { hybridPlan } from './hybrid.ts';
 import { mirrorsPlan } from './mirrors.ts';
 import { namesPlan } from './names.ts';
+import { platformAccessPlan } from './platform-access.ts';
 import { enforcementPlan, rulesPlan, selectionPlan } from './policies.ts';
 import { privateCloudPlan } from './private-cloud.ts';
 import { protectionsPlan } from './protections.ts';
@@ -35,6 +36,7 @@ const features = [
   selfServicePlan,
   privateCloudPlan,
   throughNodesPlan,
+  platformAccessPlan,
   unknownNodesPlan,
   dpdkPlan,
   enforcementPlan,

@@ -1,0 +1,70 @@
+/** Packets that are dropped between the default Vpc and a private one. */
+
+import { defaultName } from '../../api/index.ts';
+import { familyOf } from '../../net/address.ts';
+import { platformRefusal } from '../../preview/platform-access.ts';
+import { hasNodePorts } from '../../topology/addressing/join-network.ts';
+import { platformVpcAt } from '../../topology/platform-access/ranges.ts';
+import { isAgainstPlatformAccess } from '../../topology/platform-access/reach.ts';
+import { platformRoutes } from '../../topology/services/platform-services.ts';
+import { vpcsOfService } from '../../topology/services/service-vpcs.ts';
+import { serviceRoutes } from '../../topology/services/services.ts';
+import type { Ending, Story } from './story.ts';
+
+const dropped = (text: string, vpc: string): Ending => ({ verdict: 'Dropped', text, by: [['Vpc', vpc]] });
+
+const vpcTitle = ({ names }: Story, vpc: string): string => (names.knows('Vpc', vpc) ? `Vpc ${vpc}` : 'another Vpc');
+
+/** The reason for a drop, if `platformAccess` does not let the packet pass. */
+export function platformDrop(story: Story): Ending | undefined {
+  const { world, names, packet } = story;
+  const { from, to, protocol } = packet;
+  if (isAgainstPlatformAccess(world, packet.vpc, to.address))
+    return dropped(
+      `Dropped: ${names.end(to)} is in the default Vpc, and platformAccess works in one direction only. To use a Service there, list it in clusterServices.`,
+      packet.vpc,
+    );
+  if (packet.vpc !== defaultName) return undefined;
+  const routes = to.kind === 'Service' ? world.derive(platformRoutes, to.key ?? '') : undefined;
+  const endpointIn = (all: typeof routes) =>
+    all?.find((each) => each.family === familyOf(to.address) && each.protocol === protocol && each.port === packet.port)
+      ?.cluster[0];
+  if (routes && !endpointIn(routes) && endpointIn(world.derive(serviceRoutes, to.key!)))
+    return dropped(
+      `Dropped: the pods of ${names.end(to)} are in a Subnet that platformAccess does not cover.`,
+      world.derive(vpcsOfService, to.key!)[0]!,
+    );
+  const { address, port } = endpointIn(routes) ?? { address: to.address, port: packet.port };
+  const vpc = platformVpcAt(world, address);
+  if (vpc === undefined) return undefined;
+  const pod = from.kind === 'Pod' ? world.get('Pod', from.key ?? '') : undefined;
+  const refusal = platformRefusal(
+    world,
+    vpc,
+    { pod, address: from.address, title: names.end(from) },
+    { protocol, port },
+  );
+  return refusal === undefined
+    ? undefined
+    : dropped(
+        `Dropped: platformAccess of ${vpcTitle(story, vpc)} ${refusal}. The network admin sets platformAccess.clients.`,
+        vpc,
+      );
+}
+
+/** The reason for a drop at the ClusterIP of a Service that only another Vpc has. Cluster DNS tells every pod that such a Service exists. */
+export function foreignServiceDrop(story: Story): Ending | undefined {
+  const { world, names, packet } = story;
+  const key = world.all('Service').find((each) => world.get('Service', each)!.clusterIPs.includes(packet.to.address));
+  const [vpc] = key === undefined ? [] : world.derive(vpcsOfService, key);
+  if (key === undefined || vpc === undefined || vpc === packet.vpc) return undefined;
+  const cure = world.derive(hasNodePorts, vpc)
+    ? "list the Service in clusterServices of the sender's Vpc"
+    : packet.vpc === defaultName
+      ? "select the sender in that Vpc's platformAccess, or list the Service in its sharedServices"
+      : 'connect the two Vpcs with a VpcPeering';
+  return dropped(
+    `Dropped: ${names.of('Service', key)} is in ${vpcTitle(story, vpc)}, which ${names.end(packet.from)} does not reach. The network admin can ${cure}.`,
+    vpc,
+  );
+}

@@ -1,0 +1,21 @@
+/** Private Subnets whose addresses mean other hosts to the cluster's add-ons. */
+
+import { defaultName } from '../../api/index.ts';
+import { ownKind } from '../../manifests/complete.ts';
+import type { ManifestObject } from '../../manifests/documents.ts';
+import type { Inputs } from '../../model/facts.ts';
+import { subnetsOfVpc } from '../../model/indexes.ts';
+import { parseCidrs } from '../../net/cidr.ts';
+import type { World } from '../../store/store.ts';
+import { configOf } from '../../topology/addressing/join-network.ts';
+import { wrongHostWarning } from '../../topology/platform-access/wrong-hosts.ts';
+import type { ServingFinding } from './serving.ts';
+
+/** The finding about one Subnet. Files seldom have the default Subnet, which the controller creates from the NetworkConfig. */
+export function wrongHostFindings(world: World<Inputs>, object: ManifestObject): readonly ServingFinding[] {
+  const subnet = ownKind(object) === 'Subnet' && world.get('Subnet', object.metadata.name);
+  if (!subnet) return [];
+  const podCidrs = world.count(subnetsOfVpc, defaultName) === 0 ? configOf(world)?.spec.podCidrs : [];
+  const message = wrongHostWarning(world, subnet, parseCidrs(podCidrs));
+  return message === '' ? [] : [{ code: 'AmbiguousRange', field: 'spec.cidrs', message }];
+}

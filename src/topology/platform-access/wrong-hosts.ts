@@ -1,0 +1,45 @@
+/** Add-ons and the API server connect to the address in a pod's status. If a private Subnet overlaps a network of theirs, another host gets the connection. */
+
+import type { Inputs } from '../../model/facts.ts';
+import { hasFeature } from '../../model/role.ts';
+import { type Cidr, formatCidr, overlaps, parseCidrs } from '../../net/cidr.ts';
+import type { Derivation, World } from '../../store/store.ts';
+import { hostNetworkOverlap } from '../addressing/host-networks.ts';
+import { attachedVpcs, joinCidrsOf, serviceCidrsIn } from '../addressing/join-network.ts';
+import { subnetRangesOf } from './ranges.ts';
+
+/** The ranges of pods and Services to which nodes have a route. */
+const routedRanges: Derivation<Inputs, readonly Cidr[]> = {
+  name: 'rangesRoutedByNodes',
+  compute: (world) =>
+    world
+      .derive(attachedVpcs, '')
+      .flatMap((vpc) => [
+        ...world.derive(subnetRangesOf, vpc),
+        ...joinCidrsOf(world, vpc),
+        ...parseCidrs(serviceCidrsIn(world, vpc)),
+      ]),
+};
+
+/**
+ * The warning about such a Subnet; else empty.
+ * @param further ranges of the cluster that no object shows
+ */
+export function wrongHostWarning(
+  world: World<Inputs>,
+  { spec }: Inputs['Subnet'],
+  further: readonly Cidr[] = [],
+): string {
+  const vpc = world.get('Vpc', spec.vpc ?? '');
+  if (!vpc || vpc.spec.nodeAttachment || spec.physical || !hasFeature(world, 'mainInterface')) return '';
+  for (const range of parseCidrs(spec.cidrs)) {
+    const text = formatCidr(range);
+    const routed = [...world.derive(routedRanges, ''), ...further].find((each) => overlaps(each, range));
+    const overlap = routed
+      ? `${text} overlaps the cluster's own range ${formatCidr(routed)}`
+      : hostNetworkOverlap(world, [{ range, text }]);
+    if (overlap !== undefined)
+      return `${overlap}. An ingress controller, Prometheus or the API server that connects to a pod of this Subnet reaches another host with that address. Use a unique range if such programs serve these pods.`;
+  }
+  return '';
+}
