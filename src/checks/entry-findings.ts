@@ -74,6 +74,19 @@ function* unsharedBackends(simulation: Simulation, object: ManifestObject): Iter
       .filter((key) => key.startsWith(`${namespace}/`) && world.get('Service', key)!.type === 'LoadBalancer'),
   ];
   if (ways.some((key) => !backends.some((name) => key === `${namespace}/${name}`))) return;
+  if (vpc.spec.platformAccess) {
+    const isForOthers = ({ sets, blocks }: Mention): boolean =>
+      blocks.length > 0 || sets.some((set) => set.namespace !== namespace);
+    for (const name of backends.filter((each) => isClosed(simulation, `${namespace}/${each}`, isForOthers)))
+      yield {
+        code: 'ServiceClosed',
+        message: `${nameOf(object)} leads to Service ${name}, but no rule of its pods admits the ingress controller. Call connections.allowFrom(Peer.namespace(name), port).`,
+      };
+    return;
+  }
+  const platformAdvice = vpc.part
+    ? 'If the VpcClass has platformAccess, describe it with existingManifests'
+    : 'To admit the controller to all Services, call allowPlatform or set platformAccess';
   const offered = [...requested('sharedServices'), ...requested('servicesForNodes')];
   // The labels of a Service that another tool creates are unknown.
   const hasSelector = vpc.spec.sharedServiceSelectors?.some((each) => each.namespace === namespace);
@@ -81,7 +94,7 @@ function* unsharedBackends(simulation: Simulation, object: ManifestObject): Iter
   for (const name of backends.filter((each) => !mayBeOffered(`${namespace}/${each}`)))
     yield {
       code: 'ServiceNotShared',
-      message: `${nameOf(object)} leads to Service ${name}, which an ingress controller outside of Vpc ${vpc.meta.name} cannot reach. Call shareService for it, or add it to sharedServices.`,
+      message: `${nameOf(object)} leads to Service ${name}, which an ingress controller outside of Vpc ${vpc.meta.name} cannot reach. Call shareService for it, or add it to sharedServices. ${platformAdvice}.`,
     };
 }
 

@@ -5,7 +5,7 @@ export { ClaimedTier, type ClaimedTierOptions } from './claimed-tier.ts';
 export { type Connectable, Connections } from './connections.ts';
 export { ExternalNetwork } from './external-network.ts';
 export type { GatewayOptions } from './gateway.ts';
-export { Network, type NetworkProps, type ShareOptions } from './network.ts';
+export { Network, type NetworkProps, type PlatformOptions, type ShareOptions } from './network.ts';
 export { NetworkBase, type NetworkBaseProps, type ServiceSelection } from './network-base.ts';
 export { Peer } from './peer.ts';
 export type { PodSelection, PodSource } from './pod-selection.ts';

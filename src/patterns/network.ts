@@ -16,7 +16,7 @@ import { formatCidr, overlaps } from '../net/cidr.ts';
 import { getOrCreate } from '../store/get-or-create.ts';
 import type { ExternalNetwork } from './external-network.ts';
 import { type GatewayOptions, gatewaySpec } from './gateway.ts';
-import { lazyList } from './lazy.ts';
+import { lazy, lazyList } from './lazy.ts';
 import { at, checkNoMore, refuse, shown } from './mistakes.ts';
 import { checkedName, joinedName } from './names.ts';
 import { clusterScoped } from './namespaces.ts';
@@ -71,6 +71,14 @@ export interface ShareOptions {
   readonly namespaces: readonly string[];
 }
 
+/** Pass these options to `Network.allowPlatform`. */
+export interface PlatformOptions {
+  /** The namespaces of the add-ons. Their pods must be in the cluster's default network. */
+  readonly namespaces: readonly string[];
+  /** The labels of the add-ons' pods, or a label selector for them. Default: all pods of these namespaces. */
+  readonly pods?: Readonly<Record<string, string>> | LabelSelector;
+}
+
 const usualDnsService: ServiceName = { namespace: 'kube-system', name: 'kube-dns' };
 
 /**
@@ -93,6 +101,7 @@ export class Network extends NetworkBase {
   readonly #context: TierContext;
   /** The peerings, by the name of the other Vpc. */
   readonly #peerings = new Map<string, VpcPeering>();
+  readonly #platformClients: NonNullable<VpcSpecProps['platformAccess']>['clients'][number][] = [];
   /** The client namespaces of each shared Service. */
   readonly #shared = new Map<string, string[]>();
   /** The same for each selector of Services. */
@@ -168,6 +177,22 @@ export class Network extends NetworkBase {
   }
 
   /**
+   * Lets add-ons in the cluster's default network, such as an ingress controller or Prometheus, reach this network's pods and
+   * Services at their own addresses. The network's range must be unique in the cluster; otherwise use `shareService`. Each tier
+   * still blocks these clients until you call `connections.allowFrom(Peer.namespace(name), port)`.
+   */
+  allowPlatform(options: PlatformOptions): void {
+    const namespaceSelector = namespacesNamed(this.#clients('allowPlatform', options, 'pods'));
+    const { pods } = options;
+    const refusal = (): never =>
+      refuse(this, `The option pods takes labels such as { app: 'proxy' }, but is ${shown(pods)}.`);
+    this.#platformClients.push({
+      namespaceSelector,
+      ...(pods !== undefined && { podSelector: ofLabels(this, pods, refusal) }),
+    });
+  }
+
+  /**
    * Makes a Service of this network reachable from pods in the cluster's default network, such as an ingress controller. The
    * Service's backend pods still block these clients until you allow the clients' namespace with
    * `connections.allowFrom(Peer.namespace(name), port)`.
@@ -186,8 +211,8 @@ export class Network extends NetworkBase {
     getOrCreate(this.#sharedSelectors, this._serviceSelector('shareServices', services), () => []).push(...namespaces);
   }
 
-  #clients(method: string, options: ShareOptions): readonly string[] {
-    checkOptions(at(this, method), options, ['namespaces']);
+  #clients(method: string, options: PlatformOptions, ...more: readonly 'pods'[]): readonly string[] {
+    checkOptions(at(this, method), options, ['namespaces', ...more]);
     const namespaces = listOf(options.namespaces).map((name) => checkedName(this, 'A namespace', name));
     if (namespaces.length === 0) refuse(this, `${method} needs clients, for example { namespaces: ['ingress'] }.`);
     return namespaces;
@@ -203,6 +228,7 @@ export class Network extends NetworkBase {
     const namespace = this.namespaceName;
     return {
       clusterServices: this.#clusterServices(props),
+      platformAccess: lazy(() => (this.#platformClients.length > 0 ? { clients: this.#platformClients } : undefined)),
       allowedPrivateCidrs: lazyList(() => listOf(props.allowedPrivateCidrs)),
       exposedServices: lazyList(() => [...this._exposed].sort().map((name) => ({ namespace, name }))),
       exposedServiceSelectors: lazyList(() =>
@@ -258,7 +284,8 @@ export class Network extends NetworkBase {
 
 /** The keys in order, each with the selector for its client namespaces. */
 const withClients = (shared: ReadonlyMap<string, readonly string[]>): readonly (readonly [string, LabelSelector])[] =>
-  [...shared.keys()].sort().map((key) => {
-    const values = [...new Set(shared.get(key))].sort();
-    return [key, { matchExpressions: [{ key: namespaceNameLabel, operator: 'In', values }] }];
-  });
+  [...shared.keys()].sort().map((key) => [key, namespacesNamed(shared.get(key)!)]);
+
+const namespacesNamed = (names: readonly string[]): LabelSelector => ({
+  matchExpressions: [{ key: namespaceNameLabel, operator: 'In', values: [...new Set(names)].sort() }],
+});

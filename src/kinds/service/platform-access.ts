@@ -16,7 +16,7 @@ import { nothing, type Output } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { platformRoutes } from '../../topology/services/platform-services.ts';
 import type { Backend, ServiceRoute } from '../../topology/services/services.ts';
-import { templateColumns } from './affinity.ts';
+import { byConnection, templateColumns } from './affinity.ts';
 
 /** One load balancer for each family and protocol. */
 export function platformOutput(context: Northbound, world: World<Inputs>, key: string, service: ServiceFacts): Output {
@@ -46,7 +46,7 @@ export function platformOutput(context: Northbound, world: World<Inputs>, key: s
         name: `service/${key}/${defaultName}/${protocol}/${family}/platform`,
         protocol: protocol.toLowerCase(),
         vips: new Map(own.filter((route) => route.protocol === protocol).flatMap(entriesOf)),
-        ...templateColumns(service, protocol, family),
+        ...templateColumns(service, protocol, family, byConnection),
       }),
     );
   });

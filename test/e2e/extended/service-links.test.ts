@@ -73,12 +73,8 @@ describe('service links', function () {
     } finally {
       await Promise.all(clients.map((each) => each.stop()));
     }
-    for (const { title, protocol, answers } of clients) {
-      // As for any Service, ending the UDP flows to a removed endpoint drops a reply that is on its way from that endpoint.
-      const wasUnderWay = (index: number) =>
-        protocol === 'udp' && answers[index - 1] !== answers[index + 1] && answers[index - 1] !== 'lost';
-      assert.equal(answers.filter((answer, index) => answer === 'lost' && !wasUnderWay(index)).length, 0, title);
-    }
+    // As for any Service, ending the UDP flows to a removed endpoint drops a reply that is on its way from that endpoint.
+    for (const { title, lostBetweenSwitches } of clients) assert.equal(lostBetweenSwitches, 0, title);
   }
 
   before(async () => {

@@ -101,6 +101,11 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
         exposedNodeSelector: selector,
         allowedPrivateCidrs: ['10.20.0.0/16'],
         connectionsPerNode: 100,
+        platformAccess: {
+          clients: [
+            { namespaceSelector: selector, podSelector: selector, ports: [{ protocol: 'TCP', port: 80, endPort: 90 }] },
+          ],
+        },
       },
       grants: { nodeEgress: true, exposedServices: true, sharedServices: { namespaceSelector: selector } },
       subnet: {
@@ -188,6 +193,14 @@ const complete: Readonly<Record<KindName, readonly object[]>> = {
       ],
     },
     { staticRoutes: [{ name: 'vpn', destination: '10.9.0.0/24', nextHops: ['10.1.0.9'], forwarding: true }] },
+    {
+      platformAccess: {
+        subnets: ['web'],
+        clients: [
+          { namespaceSelector: selector, podSelector: selector, ports: [{ protocol: 'TCP', port: 80, endPort: 90 }] },
+        ],
+      },
+    },
   ],
   Subnet: [
     {

@@ -34,6 +34,7 @@ const guides: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
   'guides/traffic-mirroring': {},
   'guides/cdk8s': {},
   'guides/creation-order': { 'kubectl -n outlet exec': /^db-0$/ },
+  'guides/platform-access': {},
   'guides/through-the-nodes': {},
   'guides/private-vpcs': {},
   'guides/self-service': {},

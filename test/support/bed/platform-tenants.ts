@@ -12,7 +12,8 @@ import type { Cluster, RunningPod } from './cluster.ts';
 export const ports = { who: 7000, steady: 7001, name: 7002 } as const;
 export const servicePorts = { who: 80, steady: 81, name: 82 } as const;
 
-export const tenantRanges = { red: ['10.71.0.0/24', 'fd71::/64'], blue: ['10.72.0.0/24', 'fd72::/64'] } as const;
+/** The ranges differ in one bit, so OVN gets a mask that is no prefix. */
+export const tenantRanges = { red: ['10.71.0.0/24', 'fd71::/64'], blue: ['10.79.0.0/24', 'fd79::/64'] } as const;
 type Tenant = keyof typeof tenantRanges;
 type Spec = Readonly<Record<string, unknown>>;
 

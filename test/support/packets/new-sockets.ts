@@ -38,6 +38,14 @@ export class Requests {
     createInterface(child.stdout).on('line', (answer) => this.answers.push(answer));
   }
 
+  /** The lost requests. For UDP, one that was on its way while the endpoint changed does not count. */
+  get lostBetweenSwitches(): number {
+    const { protocol, answers } = this;
+    const wasUnderWay = (index: number) =>
+      protocol === 'udp' && answers[index - 1] !== answers[index + 1] && answers[index - 1] !== 'lost';
+    return answers.filter((answer, index) => answer === 'lost' && !wasUnderWay(index)).length;
+  }
+
   async stop(): Promise<void> {
     this.#child.kill();
     await this.#closed;

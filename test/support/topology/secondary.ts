@@ -57,6 +57,7 @@ export const refusedRequests: readonly RefusedRequest[] = [
     'exposedServices: [{namespace: t, name: db}]',
     'sharedServices: [{namespace: t, name: db, namespaceSelector: {}}]',
   ].map((field) => request(`Vpc red {${field}}`, /Remove the field.*Gateway/, 'Vpc red {}')),
+  request('Vpc red {platformAccess: {clients: [{namespaceSelector: {}}]}}', /Remove the field.*eth0/, 'Vpc red {}'),
   ...['default: true', 'namespaceSelector: {}'].map((field) =>
     request(subnet(field), /Remove the field.*NetworkAttachment/, subnet(open)),
   ),

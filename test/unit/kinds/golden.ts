@@ -36,8 +36,8 @@ export function meaning(file: string, kind: string): string {
   const known = translatedKinds.map(({ name }) => name as string);
   // PodSets are derived, not written by a user. They are named by what they select, not by their hash.
   const implied = [...store.keys('PodSet')].sort().map((name) => object({ kind: 'PodSet', metadata: { name } }));
-  const further = (['NodeAccess', 'SubnetLimits', 'HostPorts'] as const).flatMap((each) =>
-    [...store.keys(each)].sort().map((name) => object({ kind: each, metadata: { name } })),
+  const further = (['NodeAccess', 'SubnetLimits', 'HostPorts', 'PlatformRouters', 'PlatformLink'] as const).flatMap(
+    (each) => [...store.keys(each)].sort().map((name) => object({ kind: each, metadata: { name } })),
   );
   const owners = [...objects.filter((each) => known.includes(each.kind)), ...implied, ...further];
   const outputs = new Map(

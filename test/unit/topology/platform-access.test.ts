@@ -1,0 +1,94 @@
+// Which ranges platformAccess serves, and what users are told. No packet is sent here.
+import assert from 'node:assert/strict';
+import { wrongHostFindings } from '../../../src/preview/lint/wrong-host-findings.ts';
+import { campus, History } from '../../support/topology/history.ts';
+import { plannedEffects } from '../../support/topology/planned-effects.ts';
+
+const named = (name: string): string => `namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ${name}}}`;
+const access = `platformAccess: {clients: [{${named('ingress')}}]}`;
+const red = (cidr = '10.1.0.0/24') => `Subnet red {vpc: red, cidrs: [${cidr}], ${named('red')}}`;
+const closed = (cidr?: string) =>
+  History.of(
+    ...campus,
+    'Namespace red',
+    'Namespace ingress',
+    'Vpc red {}',
+    'Vpc blue {}',
+    red(cidr),
+    'Pod red/web {nodeName: n1}',
+    'Pod ingress/proxy {nodeName: n1}',
+  );
+const open = (history = closed()) => history.apply(`Vpc red {${access}}`);
+const served = (history: History, id = 'Vpc/red') =>
+  (history.status(id).platformAccess as { cidrs: string[] } | undefined)?.cidrs;
+
+describe('platformAccess', () => {
+  for (const rival of [
+    'Subnet x {vpc: blue, cidrs: [10.1.0.0/16]}',
+    'Subnet x {vpc: default, cidrs: [10.1.0.128/25]}',
+    'VpcPeering x {vpc: default, peer: red}',
+    'LoadBalancerIPPool x {cidrs: [10.1.0.0/28]}',
+  ])
+    it(`keeps a range against a later ${rival}, and yields to an earlier one`, () => {
+      const later = open().apply(rival);
+      assert.deepEqual(served(later), ['10.1.0.0/24']);
+      assert.match(later.says(`${rival.split(' ')[0]}/x`), /platformAccess/);
+      const earlier = open(closed().apply(rival));
+      assert.match(earlier.says('Vpc/red'), /^Overlap/);
+      assert.deepEqual(earlier.rows('PlatformLink/red'), []);
+    });
+
+  it('serves no range of the nodes, of Services or of the join network', () => {
+    for (const cidr of ['172.30.0.0/24', '10.96.0.0/24', '100.64.0.0/24'])
+      assert.equal(served(open(closed(cidr))), undefined, cidr);
+  });
+
+  it('follows a Subnet that grows, as far as the range is unique', () => {
+    assert.deepEqual(served(open().apply(red('10.1.0.0/23'))), ['10.1.0.0/23']);
+    assert.deepEqual(served(open().apply('Subnet x {vpc: blue, cidrs: [10.1.1.0/24]}').apply(red('10.1.0.0/23'))), [
+      '10.1.0.0/24',
+    ]);
+  });
+
+  it('ends even if the same edit has a mistake', () => {
+    const history = open().apply('Vpc red {staticRoutes: [{name: a, destination: 10.9.0.0/16, nextHops: [10.8.0.1]}]}');
+    assert.deepEqual([...history.rows('PlatformLink/red'), ...history.rows('PlatformRouters/default')], []);
+  });
+
+  it('keeps the oldest clients when they run on too many nodes', () => {
+    const history = open().apply(...Array.from({ length: 64 }, (_, n) => `Pod ingress/p${n} {nodeName: z${n}}`));
+    assert.match(history.says('Vpc/red'), /^QuotaExceeded: .* those on z\d+ have no access/);
+    assert.equal(history.rows('PlatformRouters/default', 'Logical_Router').length, 64);
+  });
+
+  it('leaves out the ranges that a team has chosen itself', () => {
+    const history = closed().apply(
+      `VpcClass c {ranges: [{cidr: 10.64.0.0/16, prefixLength: 24}], ownRanges: [192.168.0.0/16], limits: {claims: 1, subnets: 4, ipv4Addresses: 1024}, vpc: {${access}}}`,
+      'Namespace team with {labels: {subnetes.io/vpc-class: c}}',
+      'VpcClaim team/main {subnets: [{name: auto}, {name: own, cidrs: [192.168.1.0/24]}]}',
+    );
+    assert.deepEqual(served(history, `Vpc/${history.status('VpcClaim/team/main').vpc}`), ['10.64.0.0/24']);
+    assert.match(history.says('VpcClaim/team/main'), /do not reach Subnet own/);
+  });
+
+  it('appears in a plan for both ends', () => {
+    assert.deepEqual(
+      [...plannedEffects(open(), 'Vpc red {platformAccess: {clients: [{namespaceSelector: {matchLabels: {a: b}}}]}}')]
+        .filter((each) => each.startsWith('-'))
+        .sort(),
+      [
+        '- are no longer reached through platformAccess from namespace ingress',
+        '- can no longer reach Vpc red through its platformAccess',
+      ],
+    );
+  });
+});
+
+describe('a private Subnet in a range of the cluster', () => {
+  it('gets a warning in its condition and from lint', () => {
+    const codes = ({ now }: History) =>
+      wrongHostFindings(now.world, now.objects.get('Subnet/red')!).map(({ code }) => code);
+    assert.match(closed('10.244.0.0/24').says('Subnet/red'), /^Ready: .* reaches another host/);
+    assert.deepEqual([codes(closed('10.244.0.0/24')), codes(closed())], [['AmbiguousRange'], []]);
+  });
+});
