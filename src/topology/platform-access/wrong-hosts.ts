@@ -5,7 +5,7 @@ import { hasFeature } from '../../model/role.ts';
 import { type Cidr, formatCidr, overlaps, parseCidrs } from '../../net/cidr.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { hostNetworkOverlap } from '../addressing/host-networks.ts';
-import { attachedVpcs, joinCidrsOf, serviceCidrsIn } from '../addressing/join-network.ts';
+import { attachedVpcs, hasNodePorts, joinCidrsOf, serviceCidrsIn } from '../addressing/join-network.ts';
 import { subnetRangesOf } from './ranges.ts';
 
 /** The ranges of pods and Services to which nodes have a route. */
@@ -31,7 +31,8 @@ export function wrongHostWarning(
   further: readonly Cidr[] = [],
 ): string {
   const vpc = world.get('Vpc', spec.vpc ?? '');
-  if (!vpc || vpc.spec.nodeAttachment || spec.physical || !hasFeature(world, 'mainInterface')) return '';
+  if (!vpc || world.derive(hasNodePorts, vpc.meta.name) || spec.physical || !hasFeature(world, 'mainInterface'))
+    return '';
   for (const range of parseCidrs(spec.cidrs)) {
     const text = formatCidr(range);
     const routed = [...world.derive(routedRanges, ''), ...further].find((each) => overlaps(each, range));

@@ -318,6 +318,13 @@ describe("a tenant's cost follows its own objects", () => {
     'tenants that select pods of all namespaces': (name) =>
       tenant(name, `namespaceSelector: {}, podSelector: {matchLabels: {app: ${name}}}`),
     'tenants that select their namespace': (name) => tenant(name, inNamespace(name)),
+    'tenants with platform access': (name) => [
+      ...campus,
+      'Pod ingress/proxy {nodeName: n1}',
+      ...tenant(name, inNamespace('ingress')).slice(2),
+      `Vpc ${name} {platformAccess: {clients: [{${inNamespace('ingress')}}]}}`,
+      `Subnet ${name} {vpc: ${name}, cidrs: [10.1.${name.slice(1)}.0/24], ${inNamespace(name)}}`,
+    ],
     'teams with a claim': (name) => [...team(name), `VpcClaim ${name}/main {}`, `Pod ${name}/web {nodeName: n1}`],
     'refused claims of one team': (name) => [
       ...team('t'),
