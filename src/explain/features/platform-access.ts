@@ -4,6 +4,9 @@ import type { Inputs } from '../../model/facts.ts';
 import { firstNames } from '../../model/verdict.ts';
 import { clientsInWords, clientsOfPod, tenantsOfPod } from '../../preview/platform-access.ts';
 import type { World } from '../../store/store.ts';
+import { clientNodesOf } from '../../topology/platform-access/clients.ts';
+import { hasPlatformAccess } from '../../topology/platform-access/ranges.ts';
+import { listingVpcOf } from '../../topology/services/offered-services.ts';
 import { platformRoutes } from '../../topology/services/platform-services.ts';
 import { vpcsOfService } from '../../topology/services/service-vpcs.ts';
 import { splitId } from '../causes.ts';
@@ -13,18 +16,26 @@ import { marked } from '../lines.ts';
 export const platformAccessView: FeatureView<object, { readonly platformAccess?: string }> = {
   why: {
     read({ world }, id) {
-      const [kind, key] = splitId(id);
-      const tenants = kind === 'Pod' ? tenantsOfPod(world, key) : [];
-      if (tenants.length > 0) return { platformAccess: `platformAccess lets the pod reach ${firstNames(tenants)}.` };
-      const clients = clientsOf(world, kind, key);
-      if (clients.length === 0) return {};
-      return {
-        platformAccess: `platformAccess admits connections from ${firstNames(clients)}, as far as policies allow them.`,
-      };
+      const platformAccess = noteOn(world, ...splitId(id));
+      return platformAccess === undefined ? {} : { platformAccess };
     },
     lines: ({ platformAccess }) => (platformAccess === undefined ? [] : [marked('note', platformAccess)]),
   },
 };
+
+function noteOn(world: World<Inputs>, kind: string, key: string): string | undefined {
+  const proviso = 'unless a policy or a Private Subnet blocks that';
+  const tenants = kind === 'Pod' ? tenantsOfPod(world, key) : [];
+  if (tenants.length > 0) return `platformAccess lets the pod reach ${firstNames(tenants)}, ${proviso}.`;
+  const sharing = kind === 'Service' ? listingVpcOf(world, key, 'sharedServices') : undefined;
+  if (sharing !== undefined && world.derive(hasPlatformAccess, sharing))
+    return 'platformAccess does not apply to the ClusterIP, because sharedServices or sharedServiceSelectors of the Vpc decides who reaches it.';
+  const clients = clientsOf(world, kind, key);
+  if (clients.length === 0) return undefined;
+  if (kind === 'Vpc' && clientNodesOf(world, key).served.length === 0)
+    return 'platformAccess selects no running pod that you can see. Check its selectors. Pods with hostNetwork do not count.';
+  return `platformAccess admits connections from ${firstNames(clients)}, ${proviso}.`;
+}
 
 function clientsOf(world: World<Inputs>, kind: string, key: string): readonly string[] {
   if (kind === 'Pod') return clientsOfPod(world, key);

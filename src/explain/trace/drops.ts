@@ -65,9 +65,11 @@ function byPrivateSubnet({ world, names, packet }: Story, subnet: string): Endin
   const sender = names.end(packet.from);
   const open = openPortsOf(world, subnet, parseAddress(packet.from.address)!);
   const cause =
-    open === 'all' || open.length === 0
-      ? `does not list ${packet.from.kind === 'Outside' ? 'a cidr with' : 'the Subnet of'} ${sender}`
-      : `admits ${sender} only on ${open.map(portText).join(', ')} of its pods`;
+    open === 'all'
+      ? `does not list the source address that ${sender} has after SNAT`
+      : open.length === 0
+        ? `does not list ${packet.from.kind === 'Outside' ? 'a cidr with' : 'the Subnet of'} ${sender}`
+        : `admits ${sender} only on ${open.map(portText).join(', ')} of its pods`;
   const text = `Dropped by ${names.of('Subnet', subnet)}: it is Private, and its spec.isolation.allowFrom ${cause}.`;
   return plain(text, [['Subnet', subnet]]);
 }

@@ -102,6 +102,10 @@ export function obstacle(world: World<Inputs>, vpc: string, offer: Known): Findi
       : decidedClaims(world, vpc)(table, use);
   const wants = [{ use: 'peer', range, text: `${text} of ${holder}` } as const];
   const clash = firstClash(world, { kind: 'VpcPeering', router: { vpc, wants }, decided });
+  if (clash?.held.use === 'platform') {
+    const message = `Vpc ${vpc} already routes ${clash.held.text} for platformAccess of Vpc ${clash.held.vpc}, so it can't reach ${text} of ${holder} through a peering. Remove that platformAccess, or leave the range out of the VpcPeering.`;
+    return { reason: 'Overlap', refs: [`Vpc/${vpc}`], value: text, message };
+  }
   if (clash)
     return { reason: 'Overlap', refs: [`Vpc/${vpc}`], value: text, message: `${describeClash(clash)} ${cure}` };
   if (!world.derive(hasNodePorts, vpc)) return undefined;

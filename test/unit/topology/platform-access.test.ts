@@ -1,5 +1,7 @@
 // Which ranges platformAccess serves, and what users are told. No packet is sent here.
+
 import assert from 'node:assert/strict';
+import { platformAccessView } from '../../../src/explain/features/platform-access.ts';
 import { wrongHostFindings } from '../../../src/preview/lint/wrong-host-findings.ts';
 import { campus, History } from '../../support/topology/history.ts';
 import { plannedEffects } from '../../support/topology/planned-effects.ts';
@@ -69,6 +71,17 @@ describe('platformAccess', () => {
     );
     assert.deepEqual(served(history, `Vpc/${history.status('VpcClaim/team/main').vpc}`), ['10.64.0.0/24']);
     assert.match(history.says('VpcClaim/team/main'), /do not reach Subnet own/);
+  });
+
+  it('tells why no client runs, and why a ClusterIP is left out', () => {
+    const note = ({ now }: History, id: string) => platformAccessView.why!.read(now as never, id).platformAccess!;
+    assert.match(note(open(), 'Vpc/red'), /admits connections from namespace ingress/);
+    assert.match(note(open().remove('Pod/ingress/proxy'), 'Vpc/red'), /selects no running pod/);
+    const shared = open().apply(
+      'Service red/web {clusterIPs: [10.96.0.9], ports: [{port: 80}]}',
+      `Vpc red {${access}, sharedServices: [{namespace: red, name: web, ${named('other')}}]}`,
+    );
+    assert.match(note(shared, 'Service/red/web'), /does not apply to the ClusterIP/);
   });
 
   it('appears in a plan for both ends', () => {
