@@ -28,3 +28,6 @@ export function byAge(a: Pick<ResourceFacts<unknown>, 'meta'>, b: Pick<ResourceF
 export function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
+
+/** Each name once, sorted. */
+export const distinct = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();

@@ -44,7 +44,7 @@ export function platformReport(world: World<Inputs>, vpc: Inputs['Vpc']): Platfo
   };
 }
 
-/** The Subnets of a VpcClaim follow their Vpc by themselves. */
+/** A listed Subnet that does not exist. That is no mistake in a VpcClaim's Vpc, because the controller creates its Subnets later. */
 function missingSubnet(world: World<Inputs>, { meta, spec, part }: Inputs['Vpc']): Finding | undefined {
   const missing = spec.platformAccess?.subnets?.find(
     (name) => !world.derive(overlaySubnetsOf, meta.name).includes(name),

@@ -5,7 +5,7 @@ import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { ipsOfShare } from '../../model/indexes.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { platformClientSet, podSetKey } from '../../model/policies/pod-sets.ts';
-import { compare } from '../../model/precedence.ts';
+import { compare, distinct } from '../../model/precedence.ts';
 import type { Derivation, World } from '../../store/store.ts';
 import { ipPhase, presentPodKey } from '../addressing/ip.ts';
 import { selectedNamespaces } from '../addressing/selected-namespaces.ts';
@@ -27,13 +27,13 @@ export const clientSets: Derivation<Inputs, readonly string[]> = {
   compute: (world, vpc) => distinct(world.derive(clientEntries, vpc).map(platformClientSet).map(podSetKey)),
 };
 
-/** Those of all Vpcs. */
+/** The sets of clients of all Vpcs. */
 const allClientSets: Derivation<Inputs, readonly string[]> = {
   name: 'allPlatformClientSets',
   compute: (world) => distinct(world.derive(platformVpcs, '').flatMap((vpc) => world.derive(clientSets, vpc))),
 };
 
-/** Those that may have pods of a namespace. */
+/** The sets of clients that may have pods of a namespace. */
 const setsOfNamespace: Derivation<Inputs, readonly string[]> = {
   name: 'platformSetsOfNamespace',
   compute(world, namespace) {
@@ -120,7 +120,7 @@ export const routerNodes: Derivation<Inputs, readonly string[]> = {
   compute: (world) => distinct(world.derive(platformVpcs, '').flatMap((vpc) => clientNodesOf(world, vpc).served)),
 };
 
-/** Whether a node is one of them. */
+/** Whether a node has a platform router. */
 export const hasPlatformRouter: Derivation<Inputs, boolean> = {
   name: 'hasPlatformRouter',
   compute: (world, node) => world.derive(routerNodes, '').includes(node),
@@ -133,5 +133,3 @@ export function routerNodeOf(world: World<Inputs>, key: string, ip: IPFacts): st
   const isClient = clientSetsOfIP(world, key, ip).length > 0 && !world.get('Subnet', ip.spec.subnet)?.spec.physical;
   return isClient ? node : undefined;
 }
-
-const distinct = (names: readonly string[]): readonly string[] => [...new Set(names)].sort();

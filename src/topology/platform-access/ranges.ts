@@ -32,7 +32,7 @@ export const overlaySubnetsOf: Derivation<Inputs, readonly string[]> = {
   compute: (world, vpc) => world.list(subnetsOfVpc, vpc).filter((name) => !world.get('Subnet', name)!.spec.physical),
 };
 
-/** Those that the `platformAccess` of a Vpc asks for. */
+/** The Subnets that the `platformAccess` of a Vpc asks for. */
 export function coveredSubnets(world: World<Inputs>, vpc: string): readonly string[] {
   const access = world.get('Vpc', vpc)?.spec.platformAccess;
   return access ? world.derive(overlaySubnetsOf, vpc).filter((name) => access.subnets?.includes(name) ?? true) : [];
@@ -88,6 +88,7 @@ function overlapOf(world: World<Inputs>, subnet: string, range: Cidr): string | 
   const text = formatCidr(range);
   const wants = claimsOf('platform', [text], '');
   const other = world.derive(overlappingSubnets, '').get(`${subnet} ${text}`);
+  if (other !== undefined) return `${text} overlaps Subnet ${other}.`;
   const clash =
     firstClash(world, { kind: 'PlatformLink', router: { vpc: defaultName, wants }, nodes: wants }) ??
     clashAmong(wants, [
@@ -95,7 +96,6 @@ function overlapOf(world: World<Inputs>, subnet: string, range: Cidr): string | 
       ...claimsOf('join', linkLocalAndInternal, "Subnetes' internal links"),
     ]);
   const onHost = hostNetworkOverlap(world, wants);
-  if (other !== undefined) return `${text} overlaps Subnet ${other}.`;
   return clash ? describeClash(clash) : onHost && `${onHost}.`;
 }
 
@@ -145,13 +145,13 @@ export const hasPlatformAccess: Derivation<Inputs, boolean> = {
   compute: (world, vpc) => world.derive(platformRanges, vpc).length > 0,
 };
 
-/** Those Vpcs, sorted. */
+/** The Vpcs whose platform access is in effect, sorted. */
 export const platformVpcs: Derivation<Inputs, readonly string[]> = {
   name: 'platformVpcs',
   compute: (world) => world.list(vpcsWithPlatformAccess, '').filter((vpc) => world.derive(hasPlatformAccess, vpc)),
 };
 
-/** Whether there is any. */
+/** Whether any Vpc has platform access. */
 export const usesPlatformAccess: Derivation<Inputs, boolean> = {
   name: 'usesPlatformAccess',
   compute: (world) => world.derive(platformVpcs, '').length > 0,
