@@ -1,0 +1,147 @@
+// The southbound database and the nodes' OpenFlow tables as lines of text, without the numbers that depend on the order of events.
+import { createHash } from 'node:crypto';
+import type { Bed } from '../bed/bed.ts';
+import type { BedNode } from '../bed/bed-node.ts';
+import { type Row, transact } from './rpc.ts';
+
+export const southboundTables = (): readonly string[] => [...tables, 'Chassis'];
+
+/** The tables that ovn-northd derives. */
+const tables = [
+  ...[
+    'Datapath_Binding',
+    'Logical_DP_Group',
+    'Logical_Flow',
+    'Port_Binding',
+    'Multicast_Group',
+    'Address_Set',
+    'Port_Group',
+    'Load_Balancer',
+  ],
+  ...[
+    'Meter',
+    'Meter_Band',
+    'DNS',
+    'DHCP_Options',
+    'HA_Chassis_Group',
+    'HA_Chassis',
+    'Chassis_Template_Var',
+    'IP_Multicast',
+    'Static_MAC_Binding',
+  ],
+];
+
+export const elements = (value: unknown): readonly unknown[] =>
+  Array.isArray(value) && value[0] === 'set' ? value[1] : [value];
+const mapOf = (value: unknown): Readonly<Record<string, string>> =>
+  Object.fromEntries((value as [string, [string, string][]])[1]);
+const uuidOf = (value: unknown): string => (value as readonly string[])[1]!;
+
+export interface Southbound {
+  /** A logical flow has one line for each datapath that it applies to. */
+  readonly lines: readonly string[];
+  /** The names of the datapaths by their tunnel keys. */
+  readonly datapaths: ReadonlyMap<number, string>;
+}
+
+export async function southbound(bed: Bed): Promise<Southbound> {
+  const all = southboundTables();
+  const results = await transact(bed, 'southbound', ...all.map((table) => ({ op: 'select', table, where: [] })));
+  return southboundOf((table) => results[all.indexOf(table)]!.rows);
+}
+
+export function southboundOf(rowsOf: (table: string) => readonly Row[]): Southbound {
+  const names = new Map<string, string>();
+  const text = (value: unknown): string => {
+    if (!Array.isArray(value)) return String(value);
+    if (value[0] === 'uuid') return names.get(value[1]) ?? 'uuid';
+    const parts =
+      value[0] === 'map' ? Object.entries(mapOf(value)).map((pair) => pair.join('=')) : elements(value).map(text);
+    return parts.sort().join(' ');
+  };
+  const columns = (row: Row): string =>
+    Object.keys(row)
+      .filter((column) => !column.startsWith('_') && text(row[column]) !== '')
+      .sort()
+      .map((column) => `${column}: ${text(row[column])}`)
+      .join('; ');
+  const name = (table: string, nameOf: (row: Row) => string): void => {
+    for (const row of rowsOf(table)) names.set(uuidOf(row._uuid), nameOf(row));
+  };
+  name('Datapath_Binding', (row) => mapOf(row.external_ids).name ?? '?');
+  name('Port_Binding', (row) => String(row.logical_port));
+  name('Logical_DP_Group', (row) => text(row.datapaths));
+  for (const table of ['Chassis', 'HA_Chassis_Group']) name(table, (row) => String(row.name));
+  for (const table of ['HA_Chassis', 'Meter_Band']) name(table, columns);
+  const flows = rowsOf('Logical_Flow').flatMap((row) => {
+    const datapaths = `${text(row.logical_datapath)} ${text(row.logical_dp_group)}`.trim().split(' ');
+    const flow = `${mapOf(row.external_ids)['stage-name']} ${row.priority} (${row.match}) ${row.actions} ${text(row.tags)} ${text(row.controller_meter)}`;
+    return datapaths.map((datapath) => `Logical_Flow ${datapath} ${flow.trimEnd()}`);
+  });
+  const others = tables
+    .filter((table) => table !== 'Logical_Flow' && table !== 'Logical_DP_Group')
+    .flatMap((table) => rowsOf(table).map((row) => `${table} ${columns(row)}`));
+  const datapaths = new Map(rowsOf('Datapath_Binding').map((row) => [Number(row.tunnel_key), text(row._uuid)]));
+  return { lines: [...flows, ...others], datapaths };
+}
+
+/** The flows of br-int without learned ones. A group stands as its buckets, a conjunction as a digest of its flow, and a datapath by name. */
+export async function openFlow(node: BedNode, datapaths: ReadonlyMap<number, string>): Promise<readonly string[]> {
+  const dump = async (...args: readonly string[]): Promise<readonly string[]> =>
+    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', '--no-names', ...args, 'br-int'], { timeout: 120_000 })).stdout
+      .split('\n')
+      .map((line) => line.trim());
+  const [rawFlows, rawGroups] = await Promise.all([dump('--no-stats', 'dump-flows'), dump('dump-groups')]);
+  const groups = new Map(
+    rawGroups.flatMap((line) =>
+      line.startsWith('group_id=') ? [[/\d+/.exec(line)![0], line.replace(/^group_id=\d+,/, '')] as const] : [],
+    ),
+  );
+  const flows = rawFlows
+    .filter((flow) => flow !== '' && !/table=69, |^[^(]*(idle|hard)_timeout=/.test(flow))
+    .map((flow) =>
+      flow
+        .replace(/cookie=\w+,? ?|(?<=meter:|meter_id=)\d+/g, '')
+        .replace(/(?<=group:)\d+/g, (id) => `{${groups.get(id) ?? 'MISSING'}}`)
+        .replace(
+          /(?<=metadata=)0x\w+|(?<=set_field:)0x\w+(?=->metadata)/g,
+          (key) => datapaths.get(Number(key)) ?? `gone-${key}`,
+        ),
+    );
+  const conjunctions = new Map<string, string>();
+  for (const flow of flows) {
+    const id = /conj_id=(\d+)/.exec(flow)?.[1];
+    if (id) conjunctions.set(id, [conjunctions.get(id) ?? '', flow.replace(id, '')].sort().join(''));
+  }
+  const digest = (id: string): string =>
+    createHash('sha1')
+      .update(conjunctions.get(id) ?? '')
+      .digest('hex')
+      .slice(0, 6);
+  return flows.map((flow) => {
+    const named = flow.replace(/(?<=conj_id=|conjunction\()\d+/g, digest);
+    const [match, actions = ''] = named.split(' actions=');
+    return actions.startsWith('conjunction(')
+      ? `${match} actions=${actions.match(/conjunction\(.*?\)/g)!.sort()}`
+      : named;
+  });
+}
+
+/** A restart of ovn-controller gives most switches and routers new conntrack zones. */
+export const withoutZones = (flow: string): string =>
+  flow.replace(/set_field:0x\w+(\/0xffff)?->(reg1[123])/g, 'zone->$2');
+
+export interface Difference {
+  /** Only the computation from scratch has these. */
+  readonly missing: readonly string[];
+  /** Only the incremental computation has these. */
+  readonly stale: readonly string[];
+}
+
+export function differenceOf(incremental: readonly string[], fresh: readonly string[]): Difference {
+  const [had, has] = [new Set(incremental), new Set(fresh)];
+  return {
+    missing: [...has].filter((line) => !had.has(line)).sort(),
+    stale: [...had].filter((line) => !has.has(line)).sort(),
+  };
+}

@@ -1,0 +1,35 @@
+// Differences between an incremental computation and one from scratch that cannot change a packet of the walk.
+import type { Difference } from './dumps.ts';
+
+export const isNeighbourFlow = (flow: string): boolean => /^table=(66|67|79), priority=100,/.test(flow);
+
+/** @param fresh all lines of the computation from scratch */
+export function withoutHarmless(
+  { missing, stale }: Difference,
+  fresh: readonly string[],
+): Difference & { readonly harmless: ReadonlySet<string> } {
+  const datapathOf = (flow: string) => /metadata=([^, ]+)/.exec(flow)?.[1];
+  const present = new Set(fresh.map(datapathOf));
+  // With the routed shortcut, a switch without a local port has no flows in its early ingress tables.
+  const whole = new Set(fresh.filter((flow) => flow.startsWith('table=10,')).map(datapathOf));
+  const kindOf = (line: string, isStale: boolean): string | undefined => {
+    const [datapath, entered] = [datapathOf(line), /set_field:([^,]+)->metadata/.exec(line)?.[1]];
+    if (/^priority=180,.*dl_vlan=/.test(line)) return 'which router stands for a MAC address of another node';
+    if (isNeighbourFlow(line)) return 'a neighbour that was learned or forgotten meanwhile';
+    if (isStale && line.startsWith('table=68,'))
+      return 'hairpin detection for a load balancer that the node no longer needs';
+    if (entered && !present.has(entered)) return 'the way into a datapath that the node no longer needs';
+    if (isStale && datapath && !datapath.startsWith('gone-') && !present.has(datapath))
+      return 'flows of a datapath that the node no longer needs';
+    if (isStale && datapath?.startsWith('subnet/') && !whole.has(datapath))
+      return 'flows of a switch whose last port has left the node';
+    if (isStale && /^Multicast_Group .*name: _MC_flood_l2; tunnel_key/.test(line)) return 'an empty flood group';
+    return undefined;
+  };
+  const kinds = [...missing.map((line) => kindOf(line, false)), ...stale.map((line) => kindOf(line, true))];
+  return {
+    missing: missing.filter((line) => !kindOf(line, false)),
+    stale: stale.filter((line) => !kindOf(line, true)),
+    harmless: new Set(kinds.flatMap((kind) => kind ?? [])),
+  };
+}
