@@ -10,6 +10,7 @@ import { startTimeOf } from '../../../tools/process-start-time.ts';
 import { tolerate } from '../run/tolerance.ts';
 import { removeCgroup } from './cgroups.ts';
 import { crashesAt, isKnownCrash } from './crashes.ts';
+import { copyLogs } from './kept-logs.ts';
 
 /** A process by its id and start time; the pair names it for as long as the machine runs. */
 export interface ProcessIdentity {
@@ -23,6 +24,7 @@ type Entry =
   | { readonly kind: 'process'; readonly name: string; readonly process: ProcessIdentity }
   | { readonly kind: 'netns'; readonly name: string }
   | { readonly kind: 'cgroup'; readonly path: string }
+  | { readonly kind: 'logs'; readonly folder: string }
   | { readonly kind: 'kept'; readonly label: string };
 
 const prefix = 'sb';
@@ -56,7 +58,7 @@ export class BedLedger {
   }
 
   /** Makes a new state folder, owned by this process: when the process ends, also by a signal, what is recorded goes with it. */
-  static create(): BedLedger {
+  static create(logFolder = process.env.SUBNETES_LOGS): BedLedger {
     for (;;) {
       const name = `${prefix}-${Math.random().toString(36).slice(2, 6).padEnd(4, '0')}`;
       const directory = join(tmpdir(), name);
@@ -71,6 +73,7 @@ export class BedLedger {
       const manifest = new BedLedger(directory);
       const startTime = startTimeOf(process.pid) ?? '';
       manifest.#append({ kind: 'owner', process: { pid: process.pid, startTime }, boot: bootId() });
+      if (logFolder) manifest.#append({ kind: 'logs', folder: logFolder });
       live.add(manifest);
       installExitHandlers();
       return manifest;
@@ -124,11 +127,18 @@ export class BedLedger {
     const left = (): readonly string[] => this.#cgroups().filter((path) => !removeCgroup(path));
     for (let wait = 2; left().length > 0 && performance.now() < deadline; wait = Math.min(wait * 2, 50))
       await delay(wait);
+    this.keepLogs();
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 10, retryDelay: 20 });
     live.delete(this);
     for (const crash of crashes) if (isKnownCrash(crash)) tolerate('known crash of a packaged version', crash);
     const unknown = crashes.filter((crash) => !isKnownCrash(crash));
-    if (unknown.length > 0) throw new Error(`a daemon crashed; KEEP=1 keeps a cluster's logs:\n${unknown.join('\n')}`);
+    if (unknown.length > 0) throw new Error(`a daemon crashed:\n${unknown.join('\n')}`);
+  }
+
+  /** Copies the logs and databases to where a failed test keeps them. */
+  keepLogs(name = this.prefix): void {
+    const folder = this.#entries().find((entry) => entry.kind === 'logs')?.folder;
+    if (folder !== undefined) copyLogs(this.directory, join(folder, name));
   }
 
   /** Ends the recorded processes that `which` chooses. */
@@ -145,6 +155,7 @@ export class BedLedger {
     // The killed need a moment to leave their groups; there is nothing to wait with but this.
     for (let tries = 0; tries < 100 && groups.some((path) => !removeCgroup(path)); tries += 1)
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+    this.keepLogs();
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 10, retryDelay: 20 });
   }
 
@@ -204,6 +215,11 @@ function installExitHandlers(): void {
       process.kill(process.pid, signal);
     });
   }
+}
+
+/** Copies the logs and databases of this process's beds as they are now. */
+export function keepLogsOfLiveBeds(occasion: string): void {
+  for (const manifest of live) manifest.keepLogs(`${manifest.prefix}-${occasion}`);
 }
 
 function removeAll(): void {

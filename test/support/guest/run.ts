@@ -12,6 +12,7 @@ import { type GuestKernel, guestKernel } from '../../../tools/guest-kernel/build
 import { debianKernel } from '../../../tools/guest-kernel/debian.ts';
 import { BedLedger } from '../bed/bed-ledger.ts';
 import { installedData } from '../bed/installed-data.ts';
+import { newLogFolder, settleLogFolder } from '../bed/kept-logs.ts';
 import { Daemon, tail } from '../bed/processes.ts';
 import { emulatedEnvironment, startEmulatedGuest } from './emulated-guest.ts';
 import { layCable, startGuest } from './guest.ts';
@@ -25,11 +26,13 @@ const here = (name: string): string => fileURLToPath(new URL(name, import.meta.u
 // What the guest would add to the cache is lost with it.
 await installedData();
 const kind = guestKind();
-const manifest = BedLedger.create();
+const inheritedLogs = process.env.SUBNETES_LOGS;
+const logs = inheritedLogs || newLogFolder('guest');
+const manifest = BedLedger.create(logs);
 const job = join(manifest.directory, 'job');
 const netns = `${manifest.prefix}-host`;
 const events = process.env.SUBNETES_EVENTS;
-const shared = [job, ...(events ? [dirname(events)] : [])];
+const shared = [job, logs, ...(events ? [dirname(events)] : [])];
 try {
   await mkdir(job);
   await writeFile(join(job, 'output'), '');
@@ -38,6 +41,7 @@ try {
   process.exitCode = await follow(kind === 'uml' ? await bootUserModeLinux() : await bootDebian());
 } finally {
   await manifest.remove();
+  if (!inheritedLogs && settleLogFolder(logs, process.exitCode !== 0)) console.log(`logs and databases: ${logs}`);
 }
 
 async function bootUserModeLinux(): Promise<Daemon> {
@@ -73,6 +77,7 @@ async function writeSettings(kernel: GuestKernel): Promise<void> {
     ...(kind === 'debian' && emulatedEnvironment),
     DATAPATH: 'kernel',
     SUBNETES_HOST_FOLDER: job,
+    SUBNETES_LOGS: logs,
   };
   const settings: Readonly<Record<string, readonly string[]>> = {
     release: [kernel.release],

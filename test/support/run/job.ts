@@ -7,6 +7,8 @@ import { cpus } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { BedLedger } from '../bed/bed-ledger.ts';
+import { newLogFolder, settleLogFolder } from '../bed/kept-logs.ts';
 import { lean, leanNodeFlags } from './lean.ts';
 import type { Failure, TestEvent } from './reporter.ts';
 import type { Job } from './schedule.ts';
@@ -24,6 +26,8 @@ export interface JobResult {
   readonly tolerated: readonly string[];
   /** Seconds of each file, hooks included. */
   readonly files: ReadonlyMap<string, number>;
+  /** After a failure, the folder with the logs and databases of its beds. */
+  readonly logs?: string;
 }
 
 /** Limits of a job in milliseconds. Mocha's own time-outs can't end a test that blocks the event loop. */
@@ -77,6 +81,7 @@ export async function runJob(
     job.guest === 'debian' ? [...favoured, ...direct] : job.alone || job.guest ? direct : lean(direct);
   const core = guestsOn.indexOf(Math.min(...guestsOn));
   if (job.guest) guestsOn[core]! += 1;
+  const logs = newLogFolder(job.files[0] ?? 'mocha');
   const child = spawn(program, rest, {
     cwd: repository,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -88,6 +93,7 @@ export async function runJob(
       ...(job.guest && { GUEST: job.guest }),
       GUEST_CORE: String(core),
       SUBNETES_EVENTS: eventFile,
+      SUBNETES_LOGS: logs,
       SUBNETES_NODE_FLAGS: flags.join(' '),
     },
   });
@@ -114,7 +120,10 @@ export async function runJob(
   const lines = existsSync(eventFile) ? readFileSync(eventFile, 'utf8').trim().split('\n') : [];
   const events = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as TestEvent);
   const badEnd = killed ?? (code === 0 ? undefined : `mocha ended with ${code ?? 'a signal'}`);
-  return result(events, badEnd, job, started, deadlines.stalledBefore);
+  const outcome = result(events, badEnd, job, started, deadlines.stalledBefore);
+  // A process that was killed has not copied the logs of its beds.
+  if (code === null) for (const bed of BedLedger.leftovers('crashed')) bed.keepLogs();
+  return settleLogFolder(logs, outcome.failures.length > 0) ? { ...outcome, logs } : outcome;
 }
 
 // A process that ends badly without a reported failure counts as one failure, so that a crash never looks like success.

@@ -56,6 +56,9 @@ export function summary(finished: readonly FinishedJob[]): string {
     result.failures.map(({ title, error }) => `  ${title} (${nameOf(job)}): ${beginning(error)}`),
   );
   const names = failed.length === 0 ? [] : ['what failed:', ...failed];
+  const logs = finished.flatMap(({ job, result }) =>
+    result.logs === undefined ? [] : [`logs and databases of ${nameOf(job)}: ${result.logs}`],
+  );
   const tolerated = finished.flatMap(({ result }) => result.tolerated.map((line) => `  ${beginning(line)}`)).sort();
   return [
     ...versions,
@@ -65,5 +68,6 @@ export function summary(finished: readonly FinishedJob[]): string {
     `tolerated: ${tolerated.length}`,
     ...tolerated,
     ...names,
+    ...logs,
   ].join('\n');
 }
