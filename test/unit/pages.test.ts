@@ -1,4 +1,4 @@
-// The Markdown pages: their links lead to files and headings that exist, and the front page stays short.
+// The Markdown pages: their links and paths lead to files and headings that exist, and the front page stays short.
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
@@ -28,6 +28,9 @@ const anchorsOf = async (file: string): Promise<ReadonlySet<string>> =>
 /** Links within the repository, inline or as the definition of a reference. */
 const links = /(?:\]\(|^\[[\w-]+\]: )(?![a-z]+:)([^)\s]+)/gm;
 
+/** Paths that start at a top-level folder of the repository. The match includes placeholders such as `<kind>`. */
+const paths = /(?<![\w./~$-])(?:crds|docs|examples|operator|src|test|tools|\.ci|\.github)\/[\w./*<>-]*[\w/*>]/g;
+
 describe('the pages', () => {
   for (const page of pages) {
     it(`${page}: every link leads to a file and heading that exist`, async () => {
@@ -44,6 +47,17 @@ describe('the pages', () => {
       assert.deepEqual(broken, []);
     });
   }
+
+  it('every path of the repository that a page names exists', async () => {
+    const missing: string[] = [];
+    // The changelog describes older releases too.
+    for (const page of pages.filter((name) => name !== 'CHANGELOG.md'))
+      for (const [path] of (await readFile(join(repository, page), 'utf8')).matchAll(paths)) {
+        const withoutPlaceholders = path.replace(/[^/]*[*<].*/, '');
+        if (!existsSync(join(repository, withoutPlaceholders))) missing.push(`${page}: ${path}`);
+      }
+    assert.deepEqual(missing, []);
+  });
 
   it('no page has the markers of a merge conflict', async () => {
     for (const page of pages)
