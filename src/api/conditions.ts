@@ -20,7 +20,7 @@ export interface Verdict {
   readonly generation?: number;
 }
 
-/** The conditions of a resource. `Ready` counts only when the other three are True. */
+/** The conditions of a resource. `Ready` counts only when the other three are True, or when it says that a deletion waits. */
 export type Verdicts = Readonly<Record<ConditionType, Verdict>> & {
   /** A further condition that is present only while older pods run in another Vpc than the one that selects them. It does not affect `Ready`. */
   readonly PodsElsewhere?: Verdict;
@@ -46,12 +46,13 @@ const messageLimit = 1024;
  * Builds the conditions of a resource: Accepted, ResolvedRefs, Programmed, Ready, and while Ready is not True either Reconciling
  * (it resolves by itself) or Stalled (a person must act).
  *
- * Ready repeats reason and message of the first of the others that is not True, so that the REASON column is always the cause.
+ * Ready repeats reason and message of the first of the others that is not True, so that the REASON column is always the cause. Only a deletion that
+ * waits goes before these, because no correction of the object would make it Ready again.
  * `lastTransitionTime` moves only when `status` does, or when a grace period starts.
  */
 export function buildConditions(verdicts: Verdicts, context: ConditionContext): readonly Condition[] {
   const cause = [verdicts.Accepted, verdicts.ResolvedRefs, verdicts.Programmed].find(({ status }) => status !== 'True');
-  const ready = cause ?? verdicts.Ready;
+  const ready = verdicts.Ready.reason === 'InUse' ? verdicts.Ready : (cause ?? verdicts.Ready);
   const built = conditionTypes.map((type) => condition(type, type === 'Ready' ? ready : verdicts[type], context));
   if (verdicts.PodsElsewhere) built.push(condition('PodsElsewhere', verdicts.PodsElsewhere, context));
   if (verdicts.NodesMirrored) built.push(condition('NodesMirrored', verdicts.NodesMirrored, context));

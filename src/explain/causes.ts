@@ -39,6 +39,14 @@ export function readyFault(cluster: KnownCluster, id: string): Fault | undefined
   return { reason, message: withCure(reason, message) };
 }
 
+/** The fault that Ready would name if it did not say that the object is being deleted. */
+export function faultBehindDeletion(cluster: KnownCluster, id: string): Fault | undefined {
+  const fault = ['Accepted', 'ResolvedRefs', 'Programmed']
+    .flatMap((type) => conditionOf(cluster, id, type) ?? [])
+    .find(({ status }) => status !== 'True');
+  return fault && { reason: fault.reason, message: withCure(fault.reason, fault.message) };
+}
+
 /** A condition's message, followed by the general cure of its reason if such messages have none of their own. */
 export function withCure(reason: string, message: string): string {
   const cure = reasonEntry(reason)?.cure ?? '';

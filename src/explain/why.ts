@@ -1,6 +1,6 @@
 /** Why an object is not Ready: the chain of objects that it depends on, down to the first cause. */
 
-import { readyFault, splitId } from './causes.ts';
+import { faultBehindDeletion, readyFault, splitId } from './causes.ts';
 import type { Cluster, Fault, KnownCluster } from './feature-view.ts';
 import { type FeatureFacts, featureViews } from './features/index.ts';
 
@@ -33,10 +33,10 @@ export function why(
   const follow = (object: string): void => {
     if (seen.has(object)) return;
     seen.add(object);
-    const fault = faultOf(cluster, object);
-    // What is being deleted works until nothing uses it.
-    if (fault && (object === id || fault.reason !== 'InUse'))
-      causes.push({ object, reason: fault.reason, message: fault.message });
+    const said = faultOf(cluster, object);
+    // What is being deleted works until nothing uses it, unless it has another fault.
+    const fault = said?.reason === 'InUse' && object !== id ? faultBehindDeletion(cluster, object) : said;
+    if (fault) causes.push({ object, reason: fault.reason, message: fault.message });
     const [kind, key] = splitId(object);
     for (const view of featureViews) for (const next of view.dependencies?.[kind]?.(world, key) ?? []) follow(next);
   };

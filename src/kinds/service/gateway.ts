@@ -61,7 +61,7 @@ export function gatewayOutput(context: Northbound, world: World<Inputs>, key: st
       ...balancers,
       ...sourceRows(context, key, service, subnet, addresses),
       ...fragmentRows(context, key, gateway, addresses, routes),
-      ...(matches ? movedConnectionRows(context, world, key, gateway, addresses, routes) : []),
+      ...(matches ? movedConnectionRows(context, world, key, gateway, addresses) : []),
     ],
     contributions: [
       ...balancers.map(({ uuid }) => ({

@@ -11,8 +11,8 @@ import type { Row } from '../../reconcile/output.ts';
 import type { World } from '../../store/store.ts';
 import { everything } from '../../topology/egress/egress.ts';
 import { natPriority } from '../../topology/egress/priorities.ts';
-import type { GatewayRoute } from '../../topology/services/gateway-endpoints.ts';
 import { hiddenEndpoints } from '../../topology/services/hidden-endpoints.ts';
+import { assumedRoutes } from '../../topology/services/shared-endpoints.ts';
 
 /** Packets with ACK: all but the first of a connection that a pod opens. The others of such a connection keep the translation of the first. */
 const continues = 'tcp.flags == 0x010/0x010';
@@ -24,12 +24,11 @@ export function movedConnectionRows(
   key: string,
   gateway: string,
   addresses: readonly string[],
-  routes: readonly GatewayRoute[],
 ): readonly Row[] {
   const owner = `Service/${key}`;
-  return routes.flatMap(({ protocol, family, port, endpoints }) => {
+  return world.derive(assumedRoutes, key, gateway).flatMap(({ family, port, endpoints }) => {
     const address = addresses.find((each) => familyOf(each) === family);
-    if (protocol !== 'TCP' || address === undefined) return [];
+    if (address === undefined) return [];
     const groups = [...new Set(endpoints.map((each) => each.port))].flatMap((target) => {
       const own = endpoints.filter((each) => each.port === target);
       return hiddenEndpoints(world, family, own).map((group) => ({ target, group }));

@@ -5,6 +5,7 @@
 
 import { isRouterIP } from '../../model/addressing/physical.ts';
 import { lostInBackup } from '../../model/backup-note.ts';
+import { mayBeInForce } from '../../model/dependants.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac, ipsByTarget, ipsOfShare, targetOf } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
@@ -14,6 +15,7 @@ import { refusedFloating } from './floating-targets.ts';
 import { lacksAddress, namesAddress, portOf, predatesSecondFamily } from './ip.ts';
 import { addressFinding, conflict, isEligible, ownFault } from './ip-faults.ts';
 import { ipReferences } from './ip-references.ts';
+import { configOf } from './join-network.ts';
 import { isLeftOver } from './stateful-sets.ts';
 import { poolRefusal } from './subnet-pools.ts';
 import { type SubnetNetwork, subnetNetwork } from './subnets.ts';
@@ -163,13 +165,21 @@ function targetConflict(world: World<Inputs>, key: string, ip: IPFacts): Finding
 }
 
 /**
- * Whether an IP delays the deletion of its Subnet: one with permission, and once the deletion has been requested only
- * one that has an address or a port. So a tenant can't block a deletion by creating IPs.
+ * Whether an IP delays the deletion of its Subnet, or of the VpcClaim that the Subnet is part of: one that has an address or a port, or is about to
+ * get one. Once the Subnet's deletion has been requested no IP gets one, so a tenant can't block that deletion by creating IPs.
  */
 export function keepsSubnet(world: World<Inputs>, key: string): boolean {
   const ip = world.get('IP', key);
   if (!ip || isRouterIP(ip)) return false;
-  if (!world.get('Subnet', ip.spec.subnet)?.meta.deleting) return mayClaim(world, key);
   const { ipv4, ipv6 } = ip.held;
-  return ip.made || ip.programmed || (ipv4 ?? ipv6) !== undefined || world.get('Port', portOf(ip)) !== undefined;
+  const hasAddress = ip.programmed || (ipv4 ?? ipv6) !== undefined || world.get('Port', portOf(ip)) !== undefined;
+  if (world.get('Subnet', ip.spec.subnet)?.meta.deleting)
+    return hasAddress || (ip.made && mayBeInForce(world, 'IP', key));
+  return mayClaim(world, key) && (hasAddress || ip.made || !isAtFault(world, key));
 }
+
+/** Whether an IP is refused for what it asks. While its Subnet is not in force, for example during a restore, that is not known. */
+const isAtFault = (world: World<Inputs>, key: string): boolean =>
+  world.derive(subnetNetwork, world.get('IP', key)!.spec.subnet) !== undefined &&
+  configOf(world) !== undefined &&
+  (ipFinding(world, key) ?? world.derive(ipReferences, key)) !== undefined;

@@ -18,6 +18,7 @@ import { stampIndex, stampOf } from '../../../src/reconcile/ownership.ts';
 import { recall, stamped } from '../../../src/reconcile/recall.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { kindsThatReadTheirState } from '../../../src/topology/addressing/subnets.ts';
+import { ambiguousRows, inWireFormat } from '../../support/expect/ambiguous-rows.ts';
 import { ControllerLine, idOf, installation, storeOf, translate } from '../../support/laws/controller-line.ts';
 import {
   type AnyObject,
@@ -777,6 +778,7 @@ async function check(bed: NorthboundBed, life: ControllerLine, ever: ReadonlySet
   }
   checkReferences(life, all);
   checkRecall(life);
+  assert.deepEqual(ambiguousRows(inWireFormat([...all].map(([id, row]) => [id.split(' ')[0]!, row]))), [], 'law 18');
 }
 
 /** Law 4: the database has each reference that a programmed owner wants between two rows that exist. */

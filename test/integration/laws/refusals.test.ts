@@ -46,6 +46,23 @@ function assertHoldsNothing(ill: History, id: string): void {
   assert.deepEqual(holdings(ill, subnets), holdings(ill.remove(id), subnets));
 }
 
+/** Deletes all other objects that can be in use. What they say then is the same without the refused object. */
+function assertHoldsNoDeletion(ill: History, id: string): void {
+  const parents = [...ill.now.objects.keys()].filter(
+    (each) => each !== id && /^(Vpc|Subnet|Gateway|ProviderNetwork|VpcClass|VpcClaim)\//.test(each),
+  );
+  const waits = ({ now }: History) =>
+    parents.flatMap((each) => {
+      const ready = now.findings.get(each)?.Ready;
+      return ready?.reason === 'InUse' ? `${each}: ${ready.message}` : [];
+    });
+  const deleted = after(
+    ill,
+    parents.map((each) => `~${each}`),
+  );
+  if (deleted.now.objects.has(id)) assert.deepEqual(waits(deleted), waits(deleted.remove(id)));
+}
+
 /** Lets a refused Subnet select a new namespace, whose pod must then start nowhere else. */
 function assertOpensNothing(ill: History, id: string): void {
   const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'later' } };
@@ -90,6 +107,8 @@ describe('the laws between tenants hold with the reason', () => {
         assertDiscreet(ill);
         if (!isRefused(ill, object) || granted.includes(reason)) return;
         assertHoldsNothing(ill, object);
+        // The preview gives a port to every IP that the controller has allocated. lifecycle.test.ts has such an IP without one.
+        if (!ill.now.world.get('IP', object.slice('IP/'.length))?.made) assertHoldsNoDeletion(ill, object);
         if (object.startsWith('Subnet/') && ill.now.objects.get(object)?.spec?.vpc) assertOpensNothing(ill, object);
       });
 

@@ -473,7 +473,11 @@ const someService = fc
       { type: 'ExternalName', externalName: 'somewhere' },
     ),
   )
-  .map(([name, spec]) => service('t', name, spec));
+  .map(([name, spec]) => {
+    // The API server gives no ClusterIP to two Services.
+    const own = (spec.clusterIPs as readonly string[] | undefined)?.map((text) => text.replace(/1(\d)$/, '2$1'));
+    return service('t', name, name === 'v2' && own ? { ...spec, clusterIPs: own } : spec);
+  });
 
 /** Whom an endpoint is meant for; n1 may be in zone west. */
 const someHints = fc.constantFrom(

@@ -241,6 +241,21 @@ describe('the end of an IP', () => {
     assert.equal(subnetStep(storeOf([...rest, leaving, asked, held]).world, 'web'), 'none');
   });
 
+  it('does not delay the deletion of a Subnet if it was never written, and its pod gets another', () => {
+    const store = storeOf([
+      ...small.filter(({ kind }) => kind !== 'Subnet'),
+      used(deleting(small[2]!)),
+      pod('t', 'p'),
+      { ...made, status: {} },
+    ]);
+    const steps = () => [subnetStep(store.world, 'web'), ipStep(store.world, 't/p-x')];
+    assert.deepEqual(steps(), ['none', 'none'], 'before the first pass');
+    store.put('Programming', 'IP/t/p-x', { state: 'withheld', realised: false });
+    assert.deepEqual(steps(), ['finish', 'delete']);
+    store.remove('Subnet', 'web');
+    assert.deepEqual(steps(), ['none', 'delete']);
+  });
+
   it('releases the Subnet with the last IP, and the Vpc with the last Subnet', () => {
     const web = used(deleting(small[2]!));
     const a = used(deleting(vpc('a')));

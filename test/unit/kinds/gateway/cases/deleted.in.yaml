@@ -26,6 +26,7 @@ spec: {vpc: a, external: {subnet: ext, addresses: [192.0.2.100, 'fd02::100']}, p
 kind: Subnet
 metadata: {name: web}
 spec: {vpc: a, cidrs: [10.1.0.0/24], egress: {mode: Centralized, gateways: [used]}}
+status: {conditions: [{type: Programmed, status: 'True'}]}
 ---
 kind: Gateway
 metadata: {name: unused, deletionTimestamp: '2026-02-01T00:00:00Z', finalizers: [subnetes.io/in-use]}

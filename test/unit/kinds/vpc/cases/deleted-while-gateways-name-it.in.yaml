@@ -11,15 +11,19 @@ metadata: {name: b, deletionTimestamp: '2026-01-02T00:00:00Z', finalizers: [subn
 kind: Subnet
 metadata: {name: web}
 spec: {vpc: b, cidrs: [10.1.0.0/24]}
+status: {conditions: [{type: Programmed, status: 'True'}]}
 ---
 kind: Gateway
 metadata: {name: gw-a}
 spec: {vpc: a, external: {subnet: ext}}
+status: {conditions: [{type: Programmed, status: 'True'}]}
 ---
 kind: Gateway
 metadata: {name: gw-b1}
 spec: {vpc: b, external: {subnet: ext}}
+status: {conditions: [{type: Programmed, status: 'True'}]}
 ---
 kind: Gateway
 metadata: {name: gw-b2}
 spec: {vpc: b, external: {subnet: ext}}
+status: {conditions: [{type: Programmed, status: 'True'}]}

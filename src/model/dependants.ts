@@ -1,0 +1,42 @@
+/** Which of the objects that name another one delay its deletion: those that were in force. One that never was holds nothing (law 12). */
+import type { World } from '../store/store.ts';
+import type { Inputs } from './facts.ts';
+import {
+  egressesOfGateway,
+  gatewaysOfVpc,
+  ipsByGateway,
+  subnetsOfGateway,
+  subnetsOfProviderNetwork,
+  subnetsOfVpc,
+} from './indexes.ts';
+
+/**
+ * Whether an object is in force, or that is not known yet. Its status lags behind its rows, and is missing after a restore. So the answer is no
+ * only after a pass has found that the object can't be translated and has no rows.
+ */
+export const mayBeInForce = (world: World<Inputs>, kind: 'Subnet' | 'Gateway' | 'IP', key: string): boolean =>
+  world.get(kind, key)?.programmed === true || world.get('Programming', `${kind}/${key}`)?.state !== 'withheld';
+
+/** The objects for which the deletion of a Vpc waits. */
+export const dependantsOfVpc = (world: World<Inputs>, vpc: string) => ({
+  subnets: world.list(subnetsOfVpc, vpc).filter((name) => mayBeInForce(world, 'Subnet', name)),
+  gateways: world.list(gatewaysOfVpc, vpc).filter((name) => mayBeInForce(world, 'Gateway', name)),
+});
+
+/** The Subnets for which the deletion of a ProviderNetwork waits. */
+export const dependantsOfProviderNetwork = (world: World<Inputs>, network: string): readonly string[] =>
+  world.list(subnetsOfProviderNetwork, network).filter((name) => mayBeInForce(world, 'Subnet', name));
+
+/** The objects for which the deletion of a Gateway waits. The status of an Egress names its Vpc before any of its packets is sent to a Gateway. */
+export const dependantsOfGateway = (world: World<Inputs>, gateway: string) => ({
+  subnets: world.list(subnetsOfGateway, gateway).filter((name) => mayLeaveThrough(world, name, gateway)),
+  egresses: world.list(egressesOfGateway, gateway).filter((name) => world.get('Egress', name)?.vpc !== undefined),
+  ips: world.list(ipsByGateway, gateway),
+});
+
+/** A Subnet may be in force with another way out, while the edit that names the Gateway is not. */
+function mayLeaveThrough(world: World<Inputs>, name: string, gateway: string): boolean {
+  const { spec, egressInForce } = world.get('Subnet', name)!;
+  if (spec.vpc !== world.get('Gateway', gateway)?.spec.vpc) return false;
+  return (egressInForce?.mode ?? 'Centralized') === 'Centralized' && mayBeInForce(world, 'Subnet', name);
+}
