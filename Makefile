@@ -9,8 +9,8 @@ TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
 # The quick targets take a Kubernetes that others have compiled. The tests and the demo run the OVN that is published, with its patches.
-test test-unit test-e2e test-kernel test-lifecycle test-neighbours: export KUBERNETES ?= prebuilt
-demo setup test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench: export OVN_BUILD ?= source
+test test-unit test-e2e test-kernel test-lifecycle test-neighbours walk: export KUBERNETES ?= prebuilt
+demo setup test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench walk: export OVN_BUILD ?= source
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -90,6 +90,11 @@ endurance: setup build ## what a real cluster survives under traffic, an upgrade
 	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/unit/fuzz/*.test.ts'
 	@OVN_ROLE=1 node_modules/.bin/mocha $(patsubst %,test/e2e/%.test.ts,extended/gateway extended/gateway-move mirror multicast physical-pods virtual-ips virtual-machines)
 
+walk: build ## make random changes on a cluster and check packets, rows and flows; SEED=7 MINUTES=20 choose the walk, STEPS=file repeats a failure
+	@$(RUN) tools/setup.ts --no-real-nodes
+	@$(RUN) test/support/run/sweep.ts crashed
+	@$(RUN) test/walk/main.ts
+
 demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
 	@sh tools/demo/needs.sh
 	@$(MAKE) --no-print-directory --silent node_modules/.package-lock.json
@@ -122,4 +127,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind lock release endurance image setup build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-neighbours conformance demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-neighbours conformance walk demo demo-down bench sweep clean

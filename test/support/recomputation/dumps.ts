@@ -37,6 +37,9 @@ const mapOf = (value: unknown): Readonly<Record<string, string>> =>
   Object.fromEntries((value as [string, [string, string][]])[1]);
 const uuidOf = (value: unknown): string => (value as readonly string[])[1]!;
 
+/** Once it has met a router with chains of policies, ovn-northd names the first chain in the policies of the other routers too. */
+const withoutFirstChain = (match: string): string => match.replace(/^reg9\[16\.\.31\] == 0 && \((.*)\)$/, '$1');
+
 export interface Southbound {
   /** A logical flow has one line for each datapath that it applies to. */
   readonly lines: readonly string[];
@@ -75,7 +78,7 @@ export function southboundOf(rowsOf: (table: string) => readonly Row[]): Southbo
   for (const table of ['HA_Chassis', 'Meter_Band']) name(table, columns);
   const flows = rowsOf('Logical_Flow').flatMap((row) => {
     const datapaths = `${text(row.logical_datapath)} ${text(row.logical_dp_group)}`.trim().split(' ');
-    const flow = `${mapOf(row.external_ids)['stage-name']} ${row.priority} (${row.match}) ${row.actions} ${text(row.tags)} ${text(row.controller_meter)}`;
+    const flow = `${mapOf(row.external_ids)['stage-name']} ${row.priority} (${withoutFirstChain(String(row.match))}) ${row.actions} ${text(row.tags)} ${text(row.controller_meter)}`;
     return datapaths.map((datapath) => `Logical_Flow ${datapath} ${flow.trimEnd()}`);
   });
   const others = tables

@@ -1,17 +1,18 @@
 # One process with sockets in many network namespaces: server and client for every pod. Each line of input is a request; see witnesses.ts.
 # Every payload names its sender, so a packet that reaches a foreign pod is noticed even if no answer gets back.
-import ctypes, json, os, select, socket, struct, sys, time
+import ctypes, fcntl, json, os, select, socket, struct, sys, time
 
 libc = ctypes.CDLL(None, use_errno=True)
 home = os.open('/proc/self/ns/net', os.O_RDONLY)
 poll, handlers, hosts, arrivals, waves = select.epoll(), {}, {}, set(), []
 # The two ends of the connections that stay open, and the questions of those whose client has not heard its server yet.
 held_servers, held_clients, unheard = [], {}, set()
-PORTS, NO_LINGER = (8080, 9090), struct.pack('ii', 1, 0)
+SIOCGIFADDR = 0x8915
+PORTS, FLOW_PORT, NO_LINGER = (8080, 9090), 32900, struct.pack('ii', 1, 0)
 
-def socket_in(name, family, kind):
+def socket_in(name, family, kind, protocol=0):
     if libc.setns(hosts[name]['netns'], 0) != 0: raise OSError(ctypes.get_errno(), 'setns')
-    try: return socket.socket(family, kind | socket.SOCK_NONBLOCK)
+    try: return socket.socket(family, kind | socket.SOCK_NONBLOCK, protocol)
     finally: libc.setns(home, 0)
 
 def watch(s, handler, events=select.EPOLLIN):
@@ -89,11 +90,12 @@ class Wave:
 
     def send(self, index):
         sender, how, address, port = self.request['questions'][index]
-        s = socket_in(sender, socket.AF_INET6 if ':' in address else socket.AF_INET, socket.SOCK_DGRAM if how == 'UDP' else socket.SOCK_STREAM)
+        is_udp = how in ('UDP', 'FLOW')
+        s = socket_in(sender, socket.AF_INET6 if ':' in address else socket.AF_INET, socket.SOCK_DGRAM if is_udp else socket.SOCK_STREAM)
         self.sockets.append(s)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
-        s.bind(('', self.ports[index]))
+        s.bind(('', FLOW_PORT if how == 'FLOW' else self.ports[index]))
         s.connect_ex((address, port))
         def read():
             try:
@@ -105,7 +107,7 @@ class Wave:
         def write():
             watch(s, read)
             s.send(f'{sender}|{address}|{how}'.encode())
-        if how == 'UDP': write()
+        if is_udp: write()
         else: watch(s, write, select.EPOLLOUT)
 
     def advance(self):
@@ -121,12 +123,46 @@ class Wave:
         waves.remove(self)
         reply(self.request, self.answers)
 
+class Lookup:
+    """Asks once for each address on eth0, and collects all answers. The kernel would keep only one."""
+
+    def __init__(self, request):
+        self.request, self.end = request, time.monotonic() + request['seconds']
+        self.macs = {socket.inet_pton(socket.AF_INET6 if ':' in each else socket.AF_INET, each): [] for each in request['addresses']}
+        self.link = socket_in(request['name'], socket.AF_PACKET, socket.SOCK_RAW, socket.htons(3))
+        self.link.bind(('eth0', 0))
+        self.icmp = socket_in(request['name'], socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_ICMPV6)
+        self.icmp.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)
+        self.icmp.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, b'eth0')
+        watch(self.link, self.read)
+        mac, own = self.link.getsockname()[4], fcntl.ioctl(self.link, SIOCGIFADDR, struct.pack('40s', b'eth0'))[20:24]
+        for address in self.macs:
+            if len(address) == 4:
+                self.link.send(bytes([255] * 6) + mac + struct.pack('!HHHBBH', 0x806, 1, 0x800, 6, 4, 1) + mac + own + bytes(6) + address)
+            else:
+                group = socket.inet_ntop(socket.AF_INET6, socket.inet_pton(socket.AF_INET6, 'ff02::1:ff00:0')[:13] + address[13:])
+                self.icmp.sendto(struct.pack('!BBHI', 135, 0, 0, 0) + address + bytes([1, 1]) + mac, (group, 0))
+
+    def read(self):
+        frame, (_, _, direction, *_) = self.link.recvfrom(2000)
+        # Announcements go to everybody, and answer no question.
+        if direction != socket.PACKET_HOST: return
+        if frame[12:14] == b'\x08\x06' and frame[21] == 2: self.macs[frame[28:32]].append(frame[22:28].hex(':'))
+        elif frame[12:14] == b'\x86\xdd' and frame[20] == 58 and frame[54] == 136: self.macs[frame[62:78]].append(frame[6:12].hex(':'))
+
+    def advance(self):
+        if time.monotonic() < self.end: return
+        for s in (self.link, self.icmp): drop(s)
+        waves.remove(self)
+        reply(self.request, list(self.macs.values()))
+
 def reply(request, result):
     print(json.dumps({'id': request['id'], 'result': result}), flush=True)
 
 def handle(request):
     name, result = request.get('name'), None
     if request['op'] == 'ask': return waves.append(Wave(request))
+    if request['op'] == 'neighbours': return waves.append(Lookup(request))
     if request['op'] == 'open':
         try:
             hosts[name] = {'netns': os.open('/run/netns/' + request['netns'], os.O_RDONLY), 'sockets': set()}

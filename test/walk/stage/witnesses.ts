@@ -4,8 +4,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
-/** A pod is called `namespace/name@uid`, so that a recreated pod has a new name. `HOLD` is a TCP connection that stays open. */
-export type Question = readonly [from: string, how: 'TCP' | 'UDP' | 'HOLD', address: string, port: number];
+/** `FLOW` is UDP from a fixed port, so it continues a flow that an earlier question began. `HOLD` is a TCP connection that stays open. */
+export type Question = readonly [from: string, how: 'TCP' | 'UDP' | 'FLOW' | 'HOLD', address: string, port: number];
 export type Answer = readonly [name: string, source: string] | null;
 export type Arrival = readonly [sender: string, receiver: string, asked: string];
 
@@ -13,14 +13,17 @@ export class Witnesses {
   readonly #child = spawn('/usr/bin/python3', ['-S', fileURLToPath(new URL('witnesses.py', import.meta.url))], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
-  readonly #waiting = new Map<number, (result: never) => void>();
+  readonly #waiting = new Map<number, { resolve(result: never): void; reject(error: Error): void }>();
   #next = 0;
 
   constructor() {
     createInterface(this.#child.stdout).on('line', (line) => {
       const { id, result } = JSON.parse(line) as { readonly id: number; readonly result: never };
-      this.#waiting.get(id)?.(result);
+      this.#waiting.get(id)?.resolve(result);
       this.#waiting.delete(id);
+    });
+    this.#child.on('exit', (code) => {
+      for (const { reject } of this.#waiting.values()) reject(new Error(`witnesses.py has exited with ${code}`));
     });
   }
 
@@ -43,6 +46,11 @@ export class Witnesses {
     return this.#request({ op: 'arrivals' });
   }
 
+  /** Asks by ARP or neighbour discovery who has each address, and returns the MAC address of every answer. */
+  neighbours(name: string, addresses: readonly string[], seconds: number): Promise<readonly (readonly string[])[]> {
+    return this.#request({ op: 'neighbours', name, addresses, seconds });
+  }
+
   /** Lets the server of each open connection send something, and returns the connections whose client hears nothing. */
   async deadConnections(seconds: number): Promise<readonly string[]> {
     await this.#request({ op: 'speak' });
@@ -63,6 +71,6 @@ export class Witnesses {
   #request<T>(request: object): Promise<T> {
     const id = this.#next++;
     this.#child.stdin.write(`${JSON.stringify({ id, ...request })}\n`);
-    return new Promise((resolve) => this.#waiting.set(id, resolve));
+    return new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
   }
 }

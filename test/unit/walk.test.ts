@@ -1,0 +1,113 @@
+// The parts of the random walk that need no cluster.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { sources } from '../../src/model/sources.ts';
+import { sketch } from '../support/topology/history.ts';
+import { changedKinds, gapsIn, neverCovered } from '../walk/coverage.ts';
+import { optionsFrom } from '../walk/options.ts';
+import { isBreach } from '../walk/oracles/isolation.ts';
+import { shrink } from '../walk/shrink.ts';
+import { idOf, isChange, stepsIn } from '../walk/steps/step.ts';
+import { Walker } from '../walk/steps/walker.ts';
+
+function stepsOf(seed: number, rounds: number): readonly string[] {
+  const walker = new Walker(seed);
+  return Array.from({ length: rounds }, () => walker.round()).flat();
+}
+
+describe('the random walk', () => {
+  it('takes its steps from the seed alone, and reads them back', () => {
+    const steps = stepsOf(7, 4);
+    assert.deepEqual(stepsOf(7, 4), steps);
+    assert.notDeepEqual(stepsOf(8, 4), steps);
+    assert.deepEqual(stepsIn(`# a comment\r\n\r\n${steps.join('\r\n')}`), steps);
+  });
+
+  it('changes every kind, or says that it does not', () => {
+    const changed = new Set(stepsOf(7, 80).flatMap((line) => idOf(line)?.split(' ')[0] ?? []));
+    assert.deepEqual([...changed].sort(), [...changedKinds].sort());
+    // The states of nodes change the first two, and the others move no packets.
+    const others = ['NodeNetwork', 'ProviderNetwork', 'Inspection', 'NodeFlows', 'NodeKey', 'NodeNames'];
+    const ours = Object.entries(sources).flatMap(([kind, { type }]) => (type.group === 'subnetes.io' ? kind : []));
+    const unknown = ours.filter(
+      (kind) => ![...changed, ...others].includes(kind) && !neverCovered.join().includes(kind),
+    );
+    assert.deepEqual(unknown, []);
+  });
+
+  it('reports the paths without an open connection', () => {
+    const gap = (counts: Record<string, number>) =>
+      gapsIn(new Map(Object.entries(counts))).find((line) => line.startsWith('paths without an open'))!;
+    assert.match(gap({ 'blocked: hostPort': 3 }), /hostPort/);
+    assert.doesNotMatch(gap({ 'open: hostPort': 1 }), /hostPort/);
+  });
+
+  it('can read its recorded cases', () => {
+    const folder = new URL('../walk/cases/', import.meta.url);
+    for (const name of readdirSync(folder))
+      assert.match(stepsIn(readFileSync(new URL(name, folder), 'utf8')).at(-1)!, /^check/, name);
+  });
+
+  it('says what to write instead of a wrong step or variable', () => {
+    assert.throws(() => stepsIn('settle\nrestart kubelet'), /line 2, "restart kubelet", is no step.*restart DAEMON/s);
+    assert.throws(() => optionsFrom({ MINUTES: '20m' }), /MINUTES=20m is not valid.*MINUTES=20/);
+    assert.throws(() => optionsFrom({ STEPS: 'nowhere' }), /STEPS=nowhere: .*no such file/);
+  });
+
+  describe('shrinking', () => {
+    const all = stepsOf(7, 12);
+    async function shrunk(fails: (steps: readonly string[]) => boolean) {
+      let attempts = 0;
+      const options = { isOutOfTime: () => false, onProgress: () => {} };
+      const steps = await shrink(all, { ...options, fails: async (each) => ++attempts > 0 && fails(each) });
+      return { steps, attempts };
+    }
+
+    it('finds the two steps whose order causes a fault, in few attempts', async () => {
+      const last = all.findLast((line) => line.startsWith('delete Pod'))!;
+      const put = last.replace('delete', 'put');
+      const { steps, attempts } = await shrunk((each) =>
+        each.slice(0, Math.max(0, each.lastIndexOf(last))).some((line) => line.startsWith(`${put} `)),
+      );
+      assert.deepEqual(
+        steps?.filter(isChange).map((line) => line.split(' ', 3).join(' ')),
+        [put, last],
+      );
+      assert.ok(attempts < 40, `${attempts} attempts for ${all.length} lines`);
+    });
+
+    it('gives up if the fault does not come back', async () => {
+      assert.equal((await shrunk(() => false)).steps, undefined);
+    });
+  });
+
+  describe('the oracle for isolation', () => {
+    const [red, blue, green, front] = ['red/p0@1', 'blue/p0@2', 'green/p0@3', 'front/p0@4'];
+    const cases = [
+      [[red, green, '10.3.0.2'], 'VpcPeering green-red {vpc: green, peer: red}'],
+      [[front, green, '10.3.0.2'], 'Vpc green {platformAccess: {clients: [{namespaceSelector: {}}]}}'],
+      [[front, red, '10.96.7.1'], 'Vpc red {sharedServices: [{namespace: red, name: s0}]}'],
+      [[red, front, 'fd00:10:96::71'], 'Vpc red {clusterServices: [{namespace: front, name: s0}]}'],
+      [['n1', red, '10.96.7.1'], 'Vpc red {servicesForNodes: [{namespace: red, name: s0}]}'],
+      [['outside', 'amber/p0@5', '172.30.0.11'], 'VpcClaim amber/main {exposedServices: [s0]}'],
+    ] as const;
+    const everything = cases.map(([, line]) => sketch(line));
+
+    it('accepts a packet across tenants only with the object that allows it', () => {
+      for (const [arrival, line] of cases) {
+        assert.equal(isBreach(arrival, []), true, line);
+        assert.equal(isBreach(arrival, [sketch(line)]), false, line);
+      }
+    });
+
+    it('accepts no packet to a twin or a node, none back to the platform, and no answer for another tenant', () => {
+      const arrivals = [
+        [red, blue, '10.1.0.2'],
+        [red, 'n1', '172.30.0.11'],
+        [green, front, '10.5.0.2'],
+        ['outside', blue, `the answer for ${red}`],
+      ] as const;
+      for (const arrival of arrivals) assert.equal(isBreach(arrival, everything), true, arrival.join(' '));
+    });
+  });
+});

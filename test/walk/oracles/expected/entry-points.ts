@@ -1,0 +1,159 @@
+// Connections to NodePorts, hostPorts, load balancers and floating IPs.
+import { pathTo } from '../../../../src/testing/verdicts.ts';
+import type { BedNode } from '../../../support/bed/bed-node.ts';
+import { underlayHostAddress } from '../../../support/bed/external.ts';
+import type { KubeObject } from '../../../support/bed/kube-api.ts';
+import { holds } from '../../stage/objects.ts';
+import type { LivePod } from '../../stage/pods.ts';
+import { clusterIPsOf, type Family, hostPortOf, nodePortOf, routers, slots, vpcOf } from '../../steps/setting.ts';
+import type { Cell } from './cell.ts';
+import { reachedDirectly } from './cluster-ips.ts';
+import { answeredBy, type How, targetPortOf, type View } from './view.ts';
+
+const vpcOfService = ({ metadata }: KubeObject): string => vpcOf[metadata.namespace!]!;
+const isLocal = (service: KubeObject | undefined): boolean => service?.spec?.externalTrafficPolicy === 'Local';
+
+const serviceIn = (view: View, slot: number): KubeObject | undefined =>
+  view.services('ipv4').find(({ spec }) => spec!.clusterIP === clusterIPsOf(slot).ipv4 && spec!.type !== 'ClusterIP');
+
+/** The endpoints that the nodes forward clients to. */
+function exposedEndpoints(view: View, service: KubeObject | undefined, family: Family): readonly LivePod[] {
+  if (service === undefined) return [];
+  const vpc = vpcOfService(service);
+  return vpc === 'default' || view.lists(vpc, 'exposedServices', service) ? view.endpoints(service, family) : [];
+}
+
+/** Who may answer a client from outside that comes through a node. With the policy Local, a private Vpc's pod sees that client. */
+function throughNode(view: View, service: KubeObject | undefined, node: BedNode, family: Family) {
+  const may = exposedEndpoints(view, service, family).filter((pod) => !isLocal(service) || pod.node === node.name);
+  const keepsSource = isLocal(service) && vpcOfService(service!) !== 'default' && !hasRoutes(view, service!);
+  return [
+    may,
+    may.every((pod) => view.admitsAll(pod)),
+    keepsSource ? [underlayHostAddress[family]] : undefined,
+  ] as const;
+}
+
+function hasRoutes(view: View, service: KubeObject): boolean {
+  const { spec } = view.stage.objects.get(`Vpc ${vpcOfService(service)}`) ?? {};
+  return Boolean(spec?.staticRoutes ?? spec?.policyRoutes);
+}
+
+/** Slots without a Service count too, because nothing may answer there. */
+export function toNodePorts(view: View, family: Family): readonly Cell[] {
+  return slots.flatMap((slot) =>
+    view.stage.nodes.running.map((node) => {
+      const service = serviceIn(view, slot);
+      const question = ['outside', view.howWithNat(), node.address[family], nodePortOf(slot)] as const;
+      const path = isLocal(service) ? 'NodePort with the policy Local' : 'NodePort';
+      return answeredBy(path, question, ...throughNode(view, service, node, family));
+    }),
+  );
+}
+
+/** A private Vpc reaches only its own NodePorts. */
+export function toNodePort(view: View, client: LivePod, family: Family): Cell {
+  const { dice } = view;
+  const own = view.place(client).vpc;
+  const ownSlots = slots.filter((each) => serviceIn(view, each)?.metadata.namespace === client.namespace);
+  const [slot, node, how] = [
+    dice.pick([...ownSlots, dice.pick(slots)]),
+    dice.pick(view.stage.nodes.running),
+    view.how(),
+  ];
+  const service = serviceIn(view, slot);
+  const question = [client.witness, how, node.address[family], nodePortOf(slot)] as const;
+  const endpoints = exposedEndpoints(view, service, family);
+  if (service === undefined || own !== vpcOfService(service)) {
+    const isFree = view.sendsFreely(client) && endpoints.every((pod) => view.admitsAll(pod));
+    return answeredBy('NodePort from a pod', question, own === 'default' ? endpoints : [], isFree && !isLocal(service));
+  }
+  const { may, must } = reachedDirectly(view, client, endpoints, family, how, targetPortOf(service));
+  return answeredBy('NodePort from a pod', question, may, must && !isLocal(service));
+}
+
+/** The pods named p0 have hostPorts, which work only in the default Vpc. */
+export function toHostPorts(view: View, family: Family): readonly Cell[] {
+  const owners = view.pods(family).filter(({ name }) => name === 'p0');
+  return owners.flatMap((pod) =>
+    view.stage.nodes.running.map((node) => {
+      const may = node.name === pod.node && view.place(pod).vpc === 'default' ? [pod] : [];
+      const question = ['outside', view.howWithNat(), node.address[family], hostPortOf(pod.namespace)] as const;
+      return answeredBy('hostPort', question, may, view.admitsAll(pod));
+    }),
+  );
+}
+
+function ingressOf({ status }: KubeObject, family: Family): string | undefined {
+  const { ingress = [] } = (status?.loadBalancer ?? {}) as { readonly ingress?: readonly { readonly ip: string }[] };
+  return ingress.find(({ ip }) => ip.includes(':') === (family === 'ipv6'))?.ip;
+}
+
+function admitsCampus(view: View, pod: LivePod, family: Family, how: How, port: number): boolean {
+  return (
+    !view.isInPrivateSubnet(pod) && view.passes({ address: routers.campus[family] }, view.end(pod, family), how, port)
+  );
+}
+
+/** Whether a pod's packets to an address on the campus get there through a Gateway, and no policy is in their way. */
+function reachesCampus(view: View, client: LivePod, address: string): boolean {
+  const { through, gateways } = pathTo(view.place(client), address);
+  const isOnCampus = gateways.every(({ name, carries }) => carries && !name.endsWith('-node'));
+  return view.sendsFreely(client) && through === 'gateways' && isOnCampus;
+}
+
+/** A few clients of an external address: one of its own tenant, and any two others. */
+function clientsOf(view: View, { metadata }: KubeObject, family: Family): readonly LivePod[] {
+  const all = view.dice.shuffled(view.pods(family).filter((pod) => !view.isPhysical(pod)));
+  const isOwn = ({ namespace }: LivePod): boolean => namespace === metadata.namespace;
+  return [...all.filter(isOwn).slice(0, 1), ...all.filter((pod) => !isOwn(pod)).slice(0, 2)];
+}
+
+/** @param entry the node to which the router of the nodes sends the pool's addresses */
+export function toLoadBalancer(view: View, service: KubeObject, entry: BedNode, family: Family): readonly Cell[] {
+  const address = ingressOf(service, family);
+  if (address === undefined) return [];
+  const how = view.howWithNat();
+  const all = view.endpoints(service, family);
+  const isOnNodes = service.metadata.labels?.pool === 'nodes';
+  const served = isOnNodes ? exposedEndpoints(view, service, family) : all.filter((pod) => !view.isPhysical(pod));
+  const fromPods = clientsOf(view, service, family).map((client) => {
+    const own = view.place(client).vpc;
+    const isRouted = isOnNodes
+      ? pathTo(view.place(client), address).through === 'node'
+      : reachesCampus(view, client, address);
+    const isFree = view.sendsFreely(client) && all.every((pod) => view.admitsAll(pod));
+    const must = isFree && served.length > 0 && (own === vpcOfService(service) || isRouted) && !isLocal(service);
+    return answeredBy('load balancer from a pod', [client.witness, view.how(), address, 80], all, must);
+  });
+  if (isOnNodes) {
+    const question = ['outside', view.how(), address, 80] as const;
+    return [
+      answeredBy('load balancer on the nodes', question, ...throughNode(view, service, entry, family)),
+      ...fromPods,
+    ];
+  }
+  const may = served.filter((pod) => admitsCampus(view, pod, family, how, targetPortOf(service)));
+  const question = ['campus', how, address, 80] as const;
+  const sources = [routers.campus[family]];
+  return [answeredBy('load balancer on a Gateway', question, may, may.length === served.length, sources), ...fromPods];
+}
+
+export function toFloatingIP(view: View, ip: KubeObject, family: Family): readonly Cell[] {
+  const address = ip.status?.[family] as string | undefined;
+  if (!ip.spec?.floating || address === undefined) return [];
+  const { name } = ip.spec.target as { readonly name: string };
+  const target = view.pods(family).filter((pod) => pod.namespace === ip.metadata.namespace && pod.name === name);
+  const [how, isReady] = [view.howWithNat(), holds(ip, 'Ready')];
+  const may = target.filter((pod) => admitsCampus(view, pod, family, how, 8080));
+  const fromPods = clientsOf(view, ip, family).map((client) => {
+    const isRouted = client.namespace === ip.metadata.namespace || reachesCampus(view, client, address);
+    const isFree = view.sendsFreely(client) && target.every((pod) => view.admitsAll(pod));
+    const question = [client.witness, view.how(), address, 8080] as const;
+    return answeredBy('floating IP from a pod', question, target, isReady && isRouted && isFree);
+  });
+  return [
+    answeredBy('floating IP', ['campus', how, address, 8080], may, isReady, [routers.campus[family]]),
+    ...fromPods,
+  ];
+}

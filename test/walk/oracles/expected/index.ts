@@ -1,0 +1,33 @@
+// All connections that a check tries.
+import type { BedNode } from '../../../support/bed/bed-node.ts';
+import { families } from '../../steps/setting.ts';
+import type { Cell } from './cell.ts';
+import { fromNode, toClusterIP } from './cluster-ips.ts';
+import { toOutside } from './egress.ts';
+import { toFloatingIP, toHostPorts, toLoadBalancer, toNodePort, toNodePorts } from './entry-points.ts';
+import { toAdditionalInterfaces, toNode, toPods } from './pods.ts';
+import type { View } from './view.ts';
+
+/** @param entry the node to which the router of the nodes sends the addresses of their pool */
+export function expectedCells(view: View, entry: BedNode): readonly Cell[] {
+  const cells = families.flatMap((family) => [
+    ...view
+      .pods(family)
+      .flatMap((client) => [
+        ...toPods(view, client, family),
+        ...toAdditionalInterfaces(view, client, family),
+        ...view.services(family).map((service) => toClusterIP(view, client, service, family)),
+        ...toOutside(view, client, family),
+        toNode(view, client, family),
+        toNodePort(view, client, family),
+      ]),
+    ...toNodePorts(view, family),
+    ...toHostPorts(view, family),
+    ...view
+      .services(family)
+      .flatMap((service) => [fromNode(view, service, family), ...toLoadBalancer(view, service, entry, family)]),
+    ...view.stage.objects.all('IP').flatMap((ip) => toFloatingIP(view, ip, family)),
+  ]);
+  // Most pairs are strangers, and the traffic during the changes tries them too.
+  return cells.filter(({ path }) => !path.endsWith('of an unrelated Vpc') || view.dice.chance(0.35));
+}

@@ -1,0 +1,35 @@
+// Nothing may be left after all steps are undone.
+import { listNetns } from '../../support/bed/bed-ledger.ts';
+import { difference, type Inventory, inventory } from '../../support/expect/inventory.ts';
+import { openFlow, southboundOf, withoutZones } from '../../support/recomputation/dumps.ts';
+import { isNeighbourFlow } from '../../support/recomputation/harmless.ts';
+import type { Journal } from '../journal.ts';
+import type { Stage } from '../stage/stage.ts';
+import { persistent } from './packets.ts';
+
+export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory> {
+  const { lines, datapaths } = southboundOf(await ovn.southbound.dump());
+  const flows = await Promise.all(
+    cluster.bed.nodes.map(async (node) => {
+      const own = (await openFlow(node, datapaths)).filter((flow) => !isNeighbourFlow(flow));
+      return [`${node.name} flows`, own.map(withoutZones)] as const;
+    }),
+  );
+  const namespaces = (await listNetns()).filter((name) => name.startsWith(cluster.bed.prefix));
+  // The default Vpc's router learns the addresses of the nodes, and keeps them.
+  const rest = [...(await inventory(cluster))].filter(([kind]) => !/OpenFlow flows|MAC_Binding/.test(kind));
+  return new Map([...rest, ['southbound', lines], ...flows, ['network namespaces', namespaces]]);
+}
+
+/** @param first the inventory before the first step */
+export async function checkResidue(stage: Stage, journal: Journal, first: Inventory): Promise<void> {
+  await stage.clear();
+  journal.report('quiescence', await stage.settle());
+  const lines = await persistent(async () =>
+    difference(first, await takeInventory(stage)).flatMap(({ kind, lost, left }) => [
+      ...lost.map((each) => `lost ${kind}: ${each}`),
+      ...left.map((each) => `left ${kind}: ${each}`),
+    ]),
+  );
+  journal.report('residue', lines);
+}

@@ -1,0 +1,31 @@
+// `subnetes trace` must agree with a few of the connections that packets have confirmed.
+import { inspect } from '../../support/expect/traces.ts';
+import type { Journal } from '../journal.ts';
+import type { Cell } from './expected/cell.ts';
+import type { View } from './expected/view.ts';
+
+export async function checkTraces({ stage, dice }: View, journal: Journal, cells: readonly Cell[]): Promise<void> {
+  const ofPods = dice.shuffled(cells.filter(({ question }) => question[0].includes('/')));
+  // A trace follows eth0.
+  const sure = ofPods.filter(({ path }) => path !== 'additional interface');
+  const chosen = [sure.find(({ must }) => must), sure.find(({ may }) => may.length === 0)].flatMap(
+    (cell) => cell ?? [],
+  );
+  const questions = chosen.map(({ question: [from, how, to, port] }) => {
+    const [namespace = '', pod = ''] = from.split(/[/@]/);
+    const protocol = how === 'TCP' ? 'TCP' : 'UDP';
+    return { namespace: 'subnetes-system', packet: { namespace, pod, to, protocol, port } } as const;
+  });
+  const answers = await inspect(stage.cluster, questions);
+  journal.count('traces', chosen.length);
+  for (const [index, { path, question, must }] of chosen.entries()) {
+    const { verdict, answer, conditions } = answers[index]!;
+    // A packet for a foreign address may leave the cluster, and get no answer there.
+    const isRight = verdict === 'Left' ? must || !path.startsWith('egress') : must === (verdict === 'Delivered');
+    const said = `${verdict}: ${answer ?? conditions?.[0]?.message}`;
+    if (!isRight)
+      journal.report(`trace: ${path}`, [
+        `${question.join(' ')} ${must ? 'passes' : 'is blocked'}, but trace says ${said}`,
+      ]);
+  }
+}

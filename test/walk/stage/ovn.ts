@@ -1,0 +1,96 @@
+// Talks to OVN's daemons from this process. A walk makes thousands of calls, and starting a program for each would dominate its time.
+import { once } from 'node:events';
+import { createConnection, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { JsonRpcConnection } from '../../../src/ovsdb/json-rpc.ts';
+import { patient } from '../../../tools/patience.ts';
+import type { Bed } from '../../support/bed/bed.ts';
+import type { BedNode } from '../../support/bed/bed-node.ts';
+import { eventually } from '../../support/packets/traffic.ts';
+import type { Row } from '../../support/recomputation/rpc.ts';
+
+async function connect(path: string, onNotification = () => {}) {
+  const socket = createConnection(path.replace(/^unix:/, ''));
+  await once(socket, 'connect');
+  const connection = new JsonRpcConnection(socket, { onNotification, probeIntervalMs: 0 });
+  const request = <T>(method: string, params: readonly unknown[]): Promise<T> =>
+    connection.request(method, params, (result) => result as T, AbortSignal.timeout(patient(60_000)));
+  return { socket, request };
+}
+
+async function control(path: string, command: string): Promise<string> {
+  const { socket, request } = await connect(path);
+  const [method = '', ...args] = command.split(' ');
+  return request<string>(method, args).finally(() => socket.destroy());
+}
+
+export const askNorthd = (bed: Bed, command: string): Promise<string> =>
+  control(join(bed.directory, 'c', 'northd.ctl'), command);
+
+export const askController = (node: BedNode, command: string): Promise<string> =>
+  control(join(node.directory, `ovn-controller.${node.daemon('ovn-controller').pid}.ctl`), command);
+
+/** Tables that change when the walk waits for OVN, or when packets flow. */
+const restless = ['NB_Global', 'SB_Global', 'Chassis_Private', 'MAC_Binding', 'FDB'];
+
+/** A connection to one of OVN's databases, which counts the transactions that change it. */
+export class Database {
+  writes = 0;
+  readonly #name: string;
+  #connection!: { readonly socket: Socket; request<T>(method: string, params: readonly unknown[]): Promise<T> };
+  #tables: readonly string[] = [];
+
+  constructor(name: 'OVN_Northbound' | 'OVN_Southbound') {
+    this.#name = name;
+  }
+
+  async open(path: string): Promise<void> {
+    this.#connection = await connect(path, () => {
+      this.writes += 1;
+    });
+    const { tables } = await this.#connection.request<{ readonly tables: object }>('get_schema', [this.#name]);
+    this.#tables = Object.keys(tables).filter((table) => !restless.includes(table));
+    const requests = Object.fromEntries(this.#tables.map((table) => [table, { select: { initial: false } }]));
+    await this.#connection.request('monitor_cond', [this.#name, null, requests]);
+  }
+
+  close(): void {
+    this.#connection?.socket.destroy();
+  }
+
+  transact(...operations: readonly object[]): Promise<readonly { readonly rows: readonly Row[] }[]> {
+    return this.#connection.request('transact', [this.#name, ...operations]);
+  }
+
+  /** The rows of each table, all at one moment. */
+  async dump(): Promise<(table: string) => readonly Row[]> {
+    const results = await this.transact(...this.#tables.map((table) => ({ op: 'select', table, where: [] })));
+    return (table) => results[this.#tables.indexOf(table)]?.rows ?? [];
+  }
+}
+
+export class Ovn {
+  readonly northbound = new Database('OVN_Northbound');
+  readonly southbound = new Database('OVN_Southbound');
+
+  async open(bed: Bed): Promise<void> {
+    await Promise.all([this.northbound.open(bed.northbound.unix), this.southbound.open(bed.southbound.unix)]);
+  }
+
+  close(): void {
+    this.northbound.close();
+    this.southbound.close();
+  }
+
+  /** Resolves when the OpenFlow rules of these nodes follow what the northbound database says now. */
+  async flowsInForce(nodes: readonly BedNode[]): Promise<void> {
+    const raise = { op: 'mutate', table: 'NB_Global', where: [], mutations: [['nb_cfg', '+=', 1]] };
+    const read = { op: 'select', table: 'NB_Global', where: [], columns: ['nb_cfg'] };
+    const wanted = Number((await this.northbound.transact(raise, read))[1]!.rows[0]!.nb_cfg);
+    const confirmations = { op: 'select', table: 'Chassis_Private', where: [], columns: ['name', 'nb_cfg'] };
+    await eventually('every ovn-controller confirms the northbound database', 60, async () => {
+      const { rows } = (await this.southbound.transact(confirmations))[0]!;
+      return nodes.every(({ name }) => rows.some((row) => row.name === name && Number(row.nb_cfg) >= wanted));
+    });
+  }
+}

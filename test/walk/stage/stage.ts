@@ -1,0 +1,189 @@
+// The cluster of a walk. It runs steps, keeps a witness in every pod, and tells when all is quiet.
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { patient } from '../../../tools/patience.ts';
+import type { Cluster } from '../../support/bed/cluster.ts';
+import type { KubeObject } from '../../support/bed/kube-api.ts';
+import { sketch } from '../../support/topology/history.ts';
+import { routers, surroundings } from '../steps/setting.ts';
+import type { Step } from '../steps/step.ts';
+import { Daemons } from './daemons.ts';
+import { Nodes } from './nodes.ts';
+import { idOfObject, Objects } from './objects.ts';
+import { Ovn } from './ovn.ts';
+import { type LivePod, livePods, witnessName, writeEndpointSlices } from './pods.ts';
+import { unfinished } from './unfinished.ts';
+import { Witnesses } from './witnesses.ts';
+
+export class Stage {
+  readonly cluster: Cluster;
+  readonly objects: Objects;
+  readonly nodes: Nodes;
+  readonly daemons: Daemons;
+  readonly ovn = new Ovn();
+  readonly witnesses = new Witnesses();
+  /** Everything that the steps have asked for at some time since {@link forgetPast}. */
+  readonly past = new Set<ManifestObject>();
+  /** How long {@link settle} waits. */
+  settleSeconds = 75;
+  readonly #wanted = new Map<string, ManifestObject>();
+  /** The network namespaces of the pods' witnesses. */
+  readonly #sandboxes = new Map<string, string>();
+  readonly #stopping = new AbortController();
+  #loop: Promise<void> = Promise.resolve();
+  /** The number of events that the loop has acted on. */
+  #handled = -1;
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    this.objects = new Objects(cluster.bed.kube.api);
+    this.nodes = new Nodes(cluster, this.objects);
+    this.daemons = new Daemons(cluster);
+  }
+
+  async start(): Promise<void> {
+    const { prefix, nodes } = this.cluster.bed;
+    for (const host of ['outside', ...Object.keys(routers), ...nodes.map(({ name }) => name)])
+      await this.witnesses.open(host, `${prefix}-${host}`);
+    await Promise.all([this.objects.watch(this.#stopping.signal), this.ovn.open(this.cluster.bed)]);
+    await this.#putSurroundings();
+    this.#loop = this.#keepUp();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await Promise.allSettled([this.daemons.undisturbed(), this.#loop]);
+    this.witnesses.stop();
+    this.ovn.close();
+  }
+
+  get pods(): readonly LivePod[] {
+    return livePods(this.objects, this.nodes);
+  }
+
+  netnsOf({ witness }: LivePod): string {
+    return this.#sandboxes.get(witness)!;
+  }
+
+  forgetPast(): void {
+    this.past.clear();
+    // An object whose deletion is held still has its effect.
+    for (const object of [...this.#wanted.values(), ...this.objects.all()]) this.past.add(object as ManifestObject);
+  }
+
+  async run(step: Exclude<Step, { readonly verb: 'check' | 'settle' }>): Promise<void> {
+    switch (step.verb) {
+      case 'put':
+        this.#wanted.set(step.id, step.object);
+        this.past.add(step.object);
+        return this.objects.put(this.nodes.scheduled(step.object));
+      case 'delete':
+        this.#wanted.delete(step.id);
+        return this.objects.delete(step.id);
+      case 'node':
+        await this.daemons.undisturbed();
+        await this.nodes.set(step.node, step.state);
+        this.#handled = -1;
+        return;
+      case 'wait':
+        return delay(step.milliseconds);
+    }
+    if (!this.nodes.isOn(step.daemon.split('/')[1] ?? '')) return;
+    if (step.verb === 'pause') this.daemons.pause(step.daemon, step.milliseconds);
+    else this.daemons.restart(step.daemon);
+  }
+
+  /** Undoes all steps. The namespaces stay, because the bed has no controller that would delete them. */
+  async clear(): Promise<void> {
+    await this.daemons.undisturbed();
+    this.objects.cancel();
+    await this.nodes.heal();
+    const isOwn = (id: string): boolean => !(id in surroundings) && !id.startsWith('Namespace ');
+    for (const id of [...this.#wanted.keys()].filter(isOwn).reverse()) await this.objects.delete(id);
+    this.#wanted.clear();
+    await this.#putSurroundings();
+  }
+
+  /**
+   * Waits until every pod runs, every object has been judged, and the nodes have their flows.
+   * @returns what was still missing at the deadline
+   */
+  async settle(): Promise<readonly string[]> {
+    await this.daemons.undisturbed();
+    const deadline = performance.now() + patient(this.settleSeconds * 1000);
+    for (;;) {
+      const [missing, before] = [this.#missing(), this.changes];
+      if (performance.now() > deadline) return missing.length > 0 ? missing : ['The objects or rows keep changing'];
+      // The loop ends only if it fails.
+      await Promise.race([delay(missing.length === 0 ? 500 : 200), this.#loop]);
+      if (missing.length > 0 || before !== this.changes) continue;
+      // A starved program looks quiet. One that answers has also read what was sent to it before.
+      await this.cluster.controller.get('/healthz');
+      await this.flowsInForce();
+      if (before === this.changes) return [];
+    }
+  }
+
+  flowsInForce(): Promise<void> {
+    return this.ovn.flowsInForce(this.nodes.running);
+  }
+
+  /** Grows with every write to an object or to one of OVN's databases. */
+  get changes(): number {
+    return this.objects.events + this.ovn.northbound.writes + this.ovn.southbound.writes;
+  }
+
+  async #putSurroundings(): Promise<void> {
+    for (const [id, spec] of Object.entries(surroundings))
+      await this.objects.put({ ...sketch(id), spec } as ManifestObject);
+  }
+
+  #missing(): readonly string[] {
+    const uids = new Set(this.objects.all('Pod').map(({ metadata }) => metadata.uid));
+    const sandboxes = this.nodes.running.flatMap(({ name }) => this.cluster.runners.get(name)!.sandboxes);
+    return [
+      ...unfinished(this.objects, this.nodes),
+      ...sandboxes.flatMap(({ namespace, pod, podUid }) =>
+        uids.has(podUid) ? [] : `Pod ${namespace}/${pod} keeps its sandbox`,
+      ),
+      ...this.objects.all('IP').flatMap((ip) => (this.#isLeaked(ip, uids) ? `${idOfObject(ip)} outlives its pod` : [])),
+      ...this.pods.flatMap(({ witness }) => (this.#sandboxes.has(witness) ? [] : `Pod ${witness} has no witness`)),
+      ...(this.#handled === this.objects.events ? [] : ['The EndpointSlices lag']),
+    ];
+  }
+
+  #isLeaked({ spec, status }: KubeObject, pods: ReadonlySet<string | undefined>): boolean {
+    const { kind, uid } = (spec?.target ?? {}) as { readonly kind?: string; readonly uid?: string };
+    return kind === 'Pod' && uid !== undefined && !pods.has(uid) && this.nodes.isOn(String(status?.node));
+  }
+
+  async #keepUp(): Promise<void> {
+    while (!this.#stopping.signal.aborted) {
+      await this.#moveWitnesses();
+      const { events } = this.objects;
+      if (this.#handled !== events) {
+        await this.objects.retry();
+        await writeEndpointSlices(this.objects, this.pods);
+        this.#handled = events;
+      }
+      await delay(80);
+    }
+  }
+
+  async #moveWitnesses(): Promise<void> {
+    const sandboxes = [...this.cluster.runners.values()].flatMap((runner) => runner.sandboxes);
+    const wanted = new Map(
+      sandboxes
+        .filter(({ result }) => result)
+        .map(({ namespace, pod, podUid, netns }) => [witnessName(namespace, pod, podUid), netns]),
+    );
+    for (const name of [...this.#sandboxes.keys()].filter((each) => !wanted.has(each))) {
+      await this.witnesses.close(name);
+      this.#sandboxes.delete(name);
+    }
+    for (const [name, netns] of [...wanted].filter(([each]) => !this.#sandboxes.has(each))) {
+      await this.witnesses.open(name, netns);
+      this.#sandboxes.set(name, netns);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+// The steps of a walk, as lines of text. Every subsequence of a walk can run too, so a failure can be shrunk.
+import { stringify } from 'yaml';
+import type { ManifestObject } from '../../../src/manifests/documents.ts';
+import { sources } from '../../../src/model/sources.ts';
+import { sketch } from '../../support/topology/history.ts';
+import { nodes } from './setting.ts';
+
+/**
+ * At most one node is not `healthy`.
+ * - `cordoned`, and `barred` from Gateways by its NodeNetwork: its pods still work.
+ * - `unplugged`: it has lost its link to the physical networks.
+ * - `down`: it has lost its power. `gone`: it was drained and switched off, and its Node is deleted.
+ */
+export const nodeStates = ['healthy', 'cordoned', 'barred', 'unplugged', 'down', 'gone'] as const;
+export type NodeState = (typeof nodeStates)[number];
+
+export const daemons = [
+  'controller',
+  'ovn-northd',
+  'southbound',
+  ...nodes.flatMap((node) => [`agent/${node}`, `ovn-controller/${node}`]),
+];
+
+/** An object's id is `Kind name` or `Kind namespace/name`. */
+export type Step =
+  | { readonly verb: 'put'; readonly id: string; readonly object: ManifestObject }
+  | { readonly verb: 'delete'; readonly id: string }
+  | { readonly verb: 'node'; readonly node: string; readonly state: NodeState }
+  | { readonly verb: 'pause'; readonly daemon: string; readonly milliseconds: number }
+  | { readonly verb: 'restart'; readonly daemon: string }
+  | { readonly verb: 'wait'; readonly milliseconds: number }
+  | { readonly verb: 'settle' }
+  | { readonly verb: 'check'; readonly withRestarts: boolean };
+
+const grammar = `A step is one of:
+  put KIND [NAMESPACE/]NAME {SPEC} [with {labels: {…}}]
+  delete KIND [NAMESPACE/]NAME
+  node ${nodes.join('|')} ${nodeStates.join('|')}
+  pause DAEMON MILLISECONDS
+  restart DAEMON
+  wait MILLISECONDS
+  settle
+  check [with restarts]
+A daemon is controller, ovn-northd, southbound, agent/NODE or ovn-controller/NODE.`;
+
+export function parseStep(line: string): Step {
+  const [verb, first = '', second = ''] = line.split(' ');
+  const id = `${first} ${second}`;
+  const isObject = first in sources && second !== '';
+  const state = nodeStates.find((each) => each === second);
+  if (verb === 'put' && isObject) return { verb, id, object: sketch(line.slice('put '.length)) };
+  if (verb === 'delete' && isObject) return { verb, id };
+  if (verb === 'node' && state && nodes.some((node) => node === first)) return { verb, node: first, state };
+  if (verb === 'pause' && daemons.includes(first) && /^\d+$/.test(second))
+    return { verb, daemon: first, milliseconds: Number(second) };
+  if (verb === 'restart' && daemons.includes(first)) return { verb, daemon: first };
+  if (verb === 'wait' && /^\d+$/.test(first)) return { verb, milliseconds: Number(first) };
+  if (line === 'settle') return { verb: line };
+  if (line === 'check' || line === 'check with restarts') return { verb: 'check', withRestarts: line !== 'check' };
+  throw new Error(grammar);
+}
+
+/** The steps of a file. It may have empty lines, and comments that begin with `#`. */
+export function stepsIn(text: string): readonly string[] {
+  return text.split('\n').flatMap((raw, index) => {
+    const line = raw.trim().replace(/\s+/g, ' ');
+    if (line === '' || line.startsWith('#')) return [];
+    try {
+      parseStep(line);
+    } catch (error) {
+      throw new Error(`line ${index + 1}, "${line.slice(0, 60)}", is no step. ${(error as Error).message}`);
+    }
+    return line;
+  });
+}
+
+/** The id of the object that a line puts or deletes. */
+export const idOf = (line: string): string | undefined => /^(?:put|delete) (\S+ \S+)/.exec(line)?.[1];
+
+/** Whether a line counts as a step in the walk's figures. Waiting and checking do not. */
+export const isChange = (line: string): boolean => !/^(wait|settle|check)\b/.test(line);
+
+export interface Content {
+  readonly spec?: object;
+  readonly labels?: Readonly<Record<string, string | undefined>>;
+}
+
+const flow = (value: object): string =>
+  stringify(value, {
+    collectionStyle: 'flow',
+    flowCollectionPadding: false,
+    lineWidth: 0,
+    aliasDuplicateObjects: false,
+  }).trim();
+
+export const putStep = (id: string, { spec, labels }: Content): string =>
+  ['put', id, spec && flow(spec), labels && `with ${flow({ labels })}`].filter(Boolean).join(' ');
+
+/** The shortest steps that ask for the same objects and nodes as these, without their history. */
+export function outcomeOf(lines: readonly string[]): readonly string[] {
+  const wanted = new Map<string, string>();
+  for (const line of lines) {
+    const id = idOf(line);
+    if (line.startsWith('put ')) wanted.set(id!, line);
+    else if (id !== undefined) wanted.delete(id);
+  }
+  // A pod that starts before its Subnet exists can land in the default Subnet.
+  const rank = (line: string): number => (line.startsWith('put Namespace') ? 0 : /^put (Pod|IP) /.test(line) ? 2 : 1);
+  const ranked = (number: number) => [...wanted.values()].filter((line) => rank(line) === number);
+  const node = lines.findLast((line) => line.startsWith('node '));
+  const ofNode = node === undefined || node.endsWith(' healthy') ? [] : ['settle', node];
+  return wanted.size + ofNode.length === 0 ? [] : [...ranked(0), ...ranked(1), 'settle', ...ranked(2), ...ofNode];
+}
