@@ -102,6 +102,7 @@ cni:
 # Each replica needs its own node, so write replicas: 1 for a cluster of one node.
 # leaseDurationSeconds, renewDeadlineSeconds and retryPeriodSeconds configure the leader election, and default to 15, 10 and 2.
 # Longer times suit a slow API server, but delay a failover.
+# With disableNorthdCheck, the controller does not check the results of ovn-northd, and so neither reports nor repairs its faults.
 controller:
   replicas: 2
   resources:
@@ -134,6 +135,7 @@ controller:
   leaseDurationSeconds: ""
   renewDeadlineSeconds: ""
   retryPeriodSeconds: ""
+  disableNorthdCheck: false
 
 # The Subnetes agent, which runs on each node.
 # With disableTunnelProbes, the agents send no test packets to other nodes, and so can't report broken tunnels.

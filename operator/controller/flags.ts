@@ -29,6 +29,13 @@ export const controllerFlags = {
         "the leader stops writing if it can't renew its Lease for this time; it resumes after a renewal, or exits if another controller has become the leader",
     },
     'retry-period': { type: 'string', value: 'SECONDS', default: '2', meaning: 'time between renewals of the Lease' },
+    'northd-check-interval': {
+      type: 'string',
+      value: 'SECONDS',
+      default: '300',
+      meaning:
+        "least time between two comparisons of ovn-northd's results with a full computation; 0 turns the check off",
+    },
     'health-address': {
       type: 'string',
       value: 'HOST:PORT',

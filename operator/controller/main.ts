@@ -46,6 +46,14 @@ if (!areLeaseTimes(leaseTimes)) {
   process.exit(2);
 }
 
+const northdCheckInterval = values['northd-check-interval'];
+if (!/^\d{1,6}(\.\d{1,2})?$/.test(northdCheckInterval)) {
+  console.error(
+    `controller: --northd-check-interval ${northdCheckInterval}: write seconds below 1000000, or 0 for no check`,
+  );
+  process.exit(2);
+}
+
 const connection = await loadConnection({
   kubeconfig: values.kubeconfig,
   // Names the replica in the audit log.
@@ -64,6 +72,7 @@ const controller = new Controller({
   },
   leaseNamespace: values['lease-namespace'],
   leaseTimes,
+  northdCheckMs: 1000 * Number(northdCheckInterval),
   installation: values.installation,
   metrics,
   log,

@@ -1,9 +1,10 @@
 /** The controller's stages, which act on changes of the store while this process leads. A new stage needs one line in the list. */
 
 import type { Registry } from 'prom-client';
+import { defaultName } from '../../src/api/index.ts';
 import type { EventRecorder } from '../../src/kube/index.ts';
 import { hasFeature, type RoleFeature } from '../../src/model/role.ts';
-import type { OvsdbClient } from '../../src/ovsdb/index.ts';
+import type { Operation, OvsdbClient } from '../../src/ovsdb/index.ts';
 import { backupNotesStage } from './allocation/backup-notes.ts';
 import { Evictions } from './allocation/evictions.ts';
 import { guestMacsStage } from './allocation/guest-macs.ts';
@@ -23,6 +24,7 @@ import { NamesProgress } from './names/names-progress.ts';
 import { AgentPresence } from './nodes/agent-presence.ts';
 import { ChassisSweeper } from './nodes/chassis-sweeper.ts';
 import { nodeLabels } from './nodes/node-labels.ts';
+import { NorthdCheck } from './northd-check/northd-check.ts';
 import { ClusterPolicyStatus } from './policies/cluster-policy-status.ts';
 import { Reporter } from './reporter.ts';
 import { balancedLabels } from './services/balanced-labels.ts';
@@ -33,7 +35,7 @@ import { recentRelaysStage } from './services/recent-relays.ts';
 import { serviceConditionsStage } from './services/service-conditions.ts';
 import { serviceLinkNumbersStage } from './services/service-link-numbers.ts';
 import type { StageContext } from './stage.ts';
-import { oversizePoliciesStage } from './warnings.ts';
+import { oversizePoliciesStage, warnAbout } from './warnings.ts';
 
 export interface ControllerStage {
   /** Called once, when this process has become the leader. */
@@ -51,6 +53,8 @@ interface StageServices {
   readonly southbound: OvsdbClient | undefined;
   readonly access: DatabaseAccess;
   readonly installation: string;
+  fence(): readonly Operation[];
+  readonly northdCheckMs: number;
 }
 
 type StageFactory = (context: StageContext, services: StageServices) => ControllerStage | undefined;
@@ -60,6 +64,25 @@ const onlyWith =
   (feature: RoleFeature, create: StageFactory): StageFactory =>
   (context, services) =>
     hasFeature(context.store.world, feature) ? create(context, services) : undefined;
+
+const northdCheckStage: StageFactory = (
+  { store, log },
+  { events, registry, northbound, southbound, fence, northdCheckMs },
+) => {
+  if (!southbound || northdCheckMs === 0) return undefined;
+  return new NorthdCheck({
+    northbound,
+    southbound,
+    fence,
+    intervalMs: northdCheckMs,
+    registry,
+    log,
+    warn(news) {
+      const config = store.world.get('NetworkConfig', defaultName);
+      if (config) warnAbout(events, 'NetworkConfig', config.meta, news);
+    },
+  });
+};
 
 /** The stages are activated in this order, after the allocator. */
 export const stageFactories: readonly StageFactory[] = [
@@ -82,6 +105,7 @@ export const stageFactories: readonly StageFactory[] = [
   onlyWith('foreignWrites', (context) => new ClusterPolicyStatus(context)),
   (context, { events }) => oversizePoliciesStage(context, events),
   (context, { events, registry }) => new KnownFaults(context, events, registry),
+  northdCheckStage,
   (context, { northbound, installation }) => new NamesProgress(context, northbound, { installation }),
   (context) => new AgentPresence(context),
   nodeLabels,

@@ -52,6 +52,7 @@ const marked: InstallSettings = {
     nodeSelector: mark('optional', 'controller.nodeSelector'),
     tolerations: mark('tree', 'controller.tolerations'),
     ...Object.fromEntries(Object.keys(leaseSettings).map((name) => [name, mark('text', `controller.${name}`)])),
+    disableNorthdCheck: true,
   },
   agent: {
     resources: mark('tree', 'agent.resources'),
@@ -92,6 +93,7 @@ const expressions: Readonly<Record<string, string>> = {
 const optionalFlags = [
   { flag: '--insecure-ovsdb-tcp', value: 'insecureOvsdbTcp', lines: 1 },
   { flag: '--probe-interval=0', value: 'agent.disableTunnelProbes', lines: 1 },
+  { flag: '--northd-check-interval=0', value: 'controller.disableNorthdCheck', lines: 1 },
   { flag: '--log-level', value: 'logLevel', lines: 2 },
   { flag: '--health-address', value: 'metrics.address', lines: 2 },
   ...Object.entries(leaseSettings).map(([name, { flag }]) => ({
@@ -419,11 +421,12 @@ Examples of the other values:
       cni: { binDir: nodePaths.plugins, confDir: nodePaths.configurations },
     }),
     section(
-      'The Subnetes controller. One replica is the leader, and the others are standbys.\nEach replica needs its own node, so write replicas: 1 for a cluster of one node.\nleaseDurationSeconds, renewDeadlineSeconds and retryPeriodSeconds configure the leader election, and default to 15, 10 and 2.\nLonger times suit a slow API server, but delay a failover.',
+      'The Subnetes controller. One replica is the leader, and the others are standbys.\nEach replica needs its own node, so write replicas: 1 for a cluster of one node.\nleaseDurationSeconds, renewDeadlineSeconds and retryPeriodSeconds configure the leader election, and default to 15, 10 and 2.\nLonger times suit a slow API server, but delay a failover.\nWith disableNorthdCheck, the controller does not check the results of ovn-northd, and so neither reports nor repairs its faults.',
       {
         controller: {
           ...programDefaults.controller,
           ...Object.fromEntries(Object.keys(leaseSettings).map((name) => [name, ''])),
+          disableNorthdCheck: false,
         },
       },
     ),

@@ -155,7 +155,7 @@ export function programs(settings: InstallSettings = {}): readonly Manifest[] {
 /** The settings of the controller, with the defaults for those that are absent. */
 export function controllerSettings({
   controller,
-}: InstallSettings): Required<Omit<NonNullable<InstallSettings['controller']>, LeaseSetting>> {
+}: InstallSettings): Required<Omit<NonNullable<InstallSettings['controller']>, LeaseSetting | 'disableNorthdCheck'>> {
   return { ...programDefaults.controller, ...controller };
 }
 
@@ -208,6 +208,7 @@ function controller(settings: InstallSettings): readonly Manifest[] {
                   ...(settings.insecureOvsdbTcp === true ? ['--insecure-ovsdb-tcp'] : []),
                   ...commonArgs('controller', settings),
                   ...leaseArgs(settings),
+                  ...(settings.controller?.disableNorthdCheck === true ? ['--northd-check-interval=0'] : []),
                 ],
                 resources: chosen.resources,
                 volumeMounts: [{ name: 'temporary', mountPath: '/tmp' }],

@@ -87,6 +87,8 @@ export interface InstallSettings {
     readonly renewDeadlineSeconds?: number;
     /** The time between renewals; default 2. */
     readonly retryPeriodSeconds?: number;
+    /** The controller does not compare ovn-northd's results with a full computation, and so neither reports nor repairs its faults. */
+    readonly disableNorthdCheck?: boolean;
   };
   readonly agent?: {
     /** As in a container. */

@@ -85,6 +85,7 @@ export const valuesShape: Shape = object<ValuesFile>({
     leaseDurationSeconds: seconds,
     renewDeadlineSeconds: seconds,
     retryPeriodSeconds: seconds,
+    disableNorthdCheck: flag,
   }),
   agent: object<Part<'agent'>>({
     resources: kubernetesShapes.ResourceRequirements,

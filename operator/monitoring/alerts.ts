@@ -83,6 +83,20 @@ export const alerts: readonly Alert[] = [
     ],
   },
   {
+    name: 'SubnetesNorthdResultsDiffered',
+    severity: 'warning',
+    query: 'sum(increase(subnetes_northd_checks_total{result="different"}[6h])) > 0',
+    for: '1m',
+    summary: 'ovn-northd had computed wrong flows',
+    effect:
+      "Until the controller's check repaired the flows, packets may have been dropped, or have reached the wrong network. The fault can return with the next change. The alert ends six hours after the last repair.",
+    steps: [
+      '`kubectl -n subnetes-system logs -l app.kubernetes.io/component=controller --tail=-1` names the flows, switches and routers ("has repaired southbound rows").',
+      '`subnetes status` says whether this OVN has known faults. If so, upgrade or patch it.',
+      "Otherwise, make sure that no script changes the southbound database, and report the fault with that log line and OVN's version.",
+    ],
+  },
+  {
     name: 'SubnetesRowsContested',
     severity: 'warning',
     query: 'sum by (program) (increase(subnetes_line_heals_total[30m])) > 10',

@@ -26,6 +26,7 @@ export { OvsdbClient, type OvsdbClientOptions } from './ovsdb-client.ts';
 export type { Replica } from './replica.ts';
 export type { ReadonlyTable } from './replica-table.ts';
 export type { ElementChange, OpenEnum, Row, RowChange, TableTypes } from './row.ts';
+export type { RowUpdate } from './row-updates.ts';
 export {
   type AtomicType,
   type BaseType,

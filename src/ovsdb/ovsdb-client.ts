@@ -15,6 +15,7 @@ import { type NormalWish, normalizeWishes, planMonitor, type Wishes } from './mo
 import { decodeResults, encodeOperation, type Operation, type OperationResult } from './operation.ts';
 import { Replica } from './replica.ts';
 import type { TableTypes } from './row.ts';
+import { changeRequests, decodeUpdates, type RowUpdate } from './row-updates.ts';
 import { type DatabaseSchema, parseSchema } from './schema.ts';
 import { advance, type DatabaseStatus, objection, type SeenIndex } from './server-status.ts';
 
@@ -58,7 +59,13 @@ type ClientEvents = {
   stolen: [string];
 };
 
-type Session = { readonly rpc: JsonRpcConnection; readonly endpoint: string; readonly schema: DatabaseSchema };
+type Session = {
+  readonly rpc: JsonRpcConnection;
+  readonly endpoint: string;
+  readonly schema: DatabaseSchema;
+  /** What reads the updates of each monitor, by its id. */
+  readonly monitors: Map<string, (params: readonly unknown[]) => void>;
+};
 type MonitorMethod = 'monitor_cond_since' | 'monitor_cond';
 
 const zeroUuid = '00000000-0000-0000-0000-000000000000';
@@ -87,6 +94,7 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
   #seen: SeenIndex | undefined;
   #lastTransaction = zeroUuid;
   #fingerprint = '';
+  #observations = 0;
 
   /** Throws `OvsdbEncodeError` for a malformed endpoint. Nothing happens before `start()`. */
   constructor(options: OvsdbClientOptions<Tables>) {
@@ -183,6 +191,32 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
       if (error.kind === 'canceled') throw new OvsdbDisconnectedError('transaction canceled', true, { cause: error });
       throw new OvsdbTransactionError(error.kind, error.message, undefined);
     }
+  }
+
+  /**
+   * Reports the changes of some tables, without a replica of them, until `signal` aborts or the connection ends. It resolves when the server
+   * has begun. One call of `listener` has one or more whole transactions, and comes before the answer to any later transaction of this client.
+   */
+  async observe(
+    tables: readonly string[],
+    listener: (updates: readonly RowUpdate[]) => void,
+    signal: AbortSignal,
+  ): Promise<void> {
+    signal.throwIfAborted();
+    if (this.#session === undefined || !this.#inSync) throw new OvsdbDisconnectedError('not connected', false);
+    const { schema, rpc, monitors } = this.#session;
+    const id = `observation ${++this.#observations}`;
+    monitors.set(id, (params) => {
+      const updates = decodeUpdates(schema, params[1]);
+      dispatch(() => listener(updates));
+    });
+    const cancel = (): void => {
+      monitors.delete(id);
+      // This fails if the monitor was refused, or has ended with the connection.
+      rpc.request('monitor_cancel', [id], () => undefined).catch(() => {});
+    };
+    signal.addEventListener('abort', cancel, { once: true });
+    await rpc.request('monitor', [schema.name, id, changeRequests(schema, tables)], () => undefined, signal);
   }
 
   /**
@@ -317,7 +351,7 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
     const changed = this.#schema?.version !== schema.version || plan.fingerprint !== this.#fingerprint;
     this.#fingerprint = plan.fingerprint;
     this.#schema = schema;
-    this.#session = { rpc, endpoint: endpoint.text, schema };
+    this.#session = { rpc, endpoint: endpoint.text, schema, monitors };
     this.replica.reshape(plan.columns);
     if (changed) dispatch(() => this.#events.emit('schema', schema));
     dispatch(() => this.#events.emit('connected', { endpoint: endpoint.text }));
@@ -382,6 +416,7 @@ export class OvsdbClient<Tables extends TableTypes = TableTypes> {
   ): void {
     const [name] = params;
     switch (method) {
+      case 'update':
       case 'update2':
       case 'update3':
         monitors.get(String(name))?.(params);

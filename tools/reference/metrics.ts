@@ -12,6 +12,7 @@ import { encryptionMetrics } from '../../operator/controller/encryption/encrypti
 import { knownFaultMetric } from '../../operator/controller/known-faults.ts';
 import { lineMetrics } from '../../operator/controller/line-metrics.ts';
 import { namespaceRowMetrics } from '../../operator/controller/namespace-rows.ts';
+import { northdCheckMetrics } from '../../operator/controller/northd-check/northd-check.ts';
 import { OvnMetrics } from '../../operator/controller/ovn-metrics.ts';
 import { createMetrics } from '../../operator/process/metrics.ts';
 import { watchMetrics } from '../../operator/process/watches.ts';
@@ -25,6 +26,7 @@ const ofController: readonly Register[] = [
   encryptionMetrics,
   namespaceRowMetrics,
   knownFaultMetric,
+  northdCheckMetrics,
   (registry, source) => new OvnMetrics(registry, source),
 ];
 

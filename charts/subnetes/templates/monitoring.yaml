@@ -83,6 +83,15 @@ spec:
             summary: OVN {{ "{{" }} $labels.version }} has known faults
             description: The network works, but these faults weaken the isolation of tenants. SECURITY.md lists them.
             runbook: operator/monitoring/README.md#subnetesovnhasknownfaults
+        - alert: SubnetesNorthdResultsDiffered
+          expr: sum(increase(subnetes_northd_checks_total{result="different"}[6h])) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: ovn-northd had computed wrong flows
+            description: Until the controller's check repaired the flows, packets may have been dropped, or have reached the wrong network. The fault can return with the next change. The alert ends six hours after the last repair.
+            runbook: operator/monitoring/README.md#subnetesnorthdresultsdiffered
         - alert: SubnetesRowsContested
           expr: sum by (program) (increase(subnetes_line_heals_total[30m])) > 10
           for: 10m

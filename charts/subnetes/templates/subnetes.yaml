@@ -952,6 +952,9 @@ spec:
 {{- if .Values.controller.retryPeriodSeconds }}
             - --retry-period={{ .Values.controller.retryPeriodSeconds }}
 {{- end }}
+{{- if .Values.controller.disableNorthdCheck }}
+            - --northd-check-interval=0
+{{- end }}
           resources:
 {{- toYaml .Values.controller.resources | nindent 12 }}
           volumeMounts:

@@ -271,6 +271,8 @@ export class Bed {
       ...['--northbound', endpoint(this.northbound), '--southbound', endpoint(this.southbound), ...tls],
       ...['--health-address', `127.0.0.1:${healthPort}`, '--lease-namespace', systemNamespace, '--log-level', 'debug'],
       ...(this.isSecondary ? ['--role=Secondary'] : []),
+      // Tests count writes and computations, and the check would repair the faults that some look for. Earlier releases lack the flag.
+      ...(options.bundle === undefined ? [`--northd-check-interval=${process.env.NORTHD_CHECK ?? 0}`] : []),
       ...(options.args ?? []),
     ];
     const { manifest, underlay: netns } = this;

@@ -69,6 +69,7 @@ describe('the Helm chart', function () {
         leaseDurationSeconds: 60,
         renewDeadlineSeconds: 40,
         retryPeriodSeconds: 2.5,
+        disableNorthdCheck: true,
       },
       agent: {
         resources: { limits: { memory: '1Gi' } },

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { Registry } from 'prom-client';
 import { stringify } from 'yaml';
 import { knownFaultMetric } from '../../../../operator/controller/known-faults.ts';
+import { northdCheckMetrics } from '../../../../operator/controller/northd-check/northd-check.ts';
 import { OvnMetrics } from '../../../../operator/controller/ovn-metrics.ts';
 import { installation, toYaml } from '../../../../operator/install/install.ts';
 import type { Plans } from '../../../../operator/ovn/databases/plan.ts';
@@ -25,6 +26,8 @@ interface State {
   readonly certificateAgeDays: number;
   readonly overflowsPerMinute: number;
   readonly hasKnownFault?: true;
+  /** The result of the one check of ovn-northd, after ten minutes. */
+  readonly check: 'disturbed' | 'different';
 }
 
 describe('the alerts about OVN and the neighbour table', function () {
@@ -77,6 +80,7 @@ describe('the alerts about OVN and the neighbour table', function () {
     await new OvnMetrics(registry, { client, tlsFiles, log: silentLog }).refresh();
     const faults = knownFaultMetric(registry);
     if (hasKnownFault) faults.set({ fault: 'memory-disclosure', version: '25.03.0' }, 1);
+    northdCheckMetrics(registry);
     return registry.metrics();
   }
 
@@ -85,7 +89,10 @@ describe('the alerts about OVN and the neighbour table', function () {
     const test = {
       interval: '1m',
       input_series: [
-        ...served.map(([, series, value]) => ({ series, values: `${value}+0x70` })),
+        ...served.map(([, series, value]) => ({
+          series,
+          values: series!.includes(`result="${state.check}"`) ? `${value}+0x10 1+0x60` : `${value}+0x70`,
+        })),
         {
           series: 'subnetes_neighbour_table_overflows_total{family="ipv4"}',
           values: `5+${state.overflowsPerMinute}x70`,
@@ -105,11 +112,28 @@ describe('the alerts about OVN and the neighbour table', function () {
   }
 
   it('are silent in a sound cluster', () =>
-    assertFiring({ members: ['a', 'b', 'c'], readyReplicas: 1, certificateAgeDays: 61, overflowsPerMinute: 0 }, []));
-
-  it('fire for a lost member, a missing issuer, an old certificate, an overflow and a known fault', () =>
     assertFiring(
-      { members: ['a', 'b'], readyReplicas: 0, certificateAgeDays: 70, overflowsPerMinute: 1, hasKnownFault: true },
-      ['OvnHasKnownFaults', 'DatabaseMemberLost', 'OvnDeploymentDown', 'CertificateEndsSoon', 'NeighbourTableFull'],
+      { members: ['a', 'b', 'c'], readyReplicas: 1, certificateAgeDays: 61, overflowsPerMinute: 0, check: 'disturbed' },
+      [],
+    ));
+
+  it('fire for a lost member, a missing issuer, an old certificate, an overflow, a known fault and wrong flows', () =>
+    assertFiring(
+      {
+        members: ['a', 'b'],
+        readyReplicas: 0,
+        certificateAgeDays: 70,
+        overflowsPerMinute: 1,
+        hasKnownFault: true,
+        check: 'different',
+      },
+      [
+        'OvnHasKnownFaults',
+        'NorthdResultsDiffered',
+        'DatabaseMemberLost',
+        'OvnDeploymentDown',
+        'CertificateEndsSoon',
+        'NeighbourTableFull',
+      ],
     ));
 });

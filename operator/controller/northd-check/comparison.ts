@@ -1,0 +1,215 @@
+/**
+ * One check of ovn-northd: makes it compute its flows anew, and reads what that changes in OVN_Southbound. It needs only the controller's two
+ * connections, and keeps no copy of the flows. docs/decisions/northd-check.md has the reasons for each step.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { anySignal } from '../../../src/any-signal.ts';
+import {
+  type Mutation,
+  type Operation,
+  type OvsdbClient,
+  OvsdbTransactionError,
+  type Row,
+  type RowUpdate,
+  sameValue,
+  type Uuid,
+} from '../../../src/ovsdb/index.ts';
+import {
+  changesInput,
+  comparedTables,
+  type Difference,
+  differencesOf,
+  inputTables,
+  unchangedGroups,
+} from '../../../src/southbound/differences.ts';
+
+/** A key of `NB_Global.options` that ovn-northd writes for information. If it is missing, ovn-northd computes everything and writes it again. */
+const trigger = 'max_tunid';
+
+export interface ComparisonOptions {
+  readonly northbound: OvsdbClient;
+  readonly southbound: OvsdbClient;
+  /** The operations with which each transaction of the leader begins. */
+  fence(): readonly Operation[];
+  /** For how long both databases must be quiet before the first write. */
+  readonly quietMs: number;
+}
+
+/** `disturbed`: a change that has another cause came in between, so nothing is known. */
+export type Outcome =
+  | { readonly result: 'equal' | 'disturbed' }
+  | { readonly result: 'different'; readonly differences: readonly Difference[] };
+
+const globalRow = ({ replica }: OvsdbClient): Row | undefined => [...replica.table('NB_Global').rows()][0];
+
+const optionsOf = (row: Row | undefined) => new Map(row?.options instanceof Map ? row.options : []);
+
+/** Whether an ovn-northd has run on the database, and has answered the last check. */
+export const canCompare = (northbound: OvsdbClient): boolean => optionsOf(globalRow(northbound)).has(trigger);
+
+/** Whether a change of `NB_Global` or `SB_Global` concerns more than the counters and the trigger. A new version of ovn-northd changes an option. */
+function changesSettings({ before, after }: RowUpdate): boolean {
+  const [earlier, later] = [optionsOf(before), optionsOf(after)];
+  for (const options of [earlier, later]) options.delete(trigger);
+  return !before || !after || before.ipsec !== after.ipsec || !sameValue(earlier, later);
+}
+
+/** One check. */
+export class Comparison {
+  /** Whether it has written to the northbound database. */
+  hasWritten = false;
+  readonly #options: ComparisonOptions;
+  readonly #disturbed = new AbortController();
+  /** `SB_Global.nb_cfg` of the transaction with the full computation, and that transaction. */
+  #awaited = Number.POSITIVE_INFINITY;
+  #recomputed: readonly RowUpdate[] | undefined;
+  #confirmed = Number.NEGATIVE_INFINITY;
+  #wake = (): void => {};
+  #confirmationMs = 0;
+  #recomputationMs: number | undefined;
+
+  constructor(options: ComparisonOptions) {
+    this.#options = options;
+  }
+
+  /** For how long it has kept ovn-northd busy; `undefined` if it asked for no full computation. Waiting for an absent ovn-northd to confirm is no work. */
+  get busyMs(): number | undefined {
+    const ms = this.#recomputationMs;
+    return ms === undefined ? undefined : ms + Math.min(this.#confirmationMs, ms);
+  }
+
+  /** Rejects if a connection ends, the server refuses a write, or with `signal.reason`. */
+  async run(signal: AbortSignal): Promise<Outcome> {
+    const { northbound, southbound, quietMs } = this.#options;
+    const ended = new AbortController();
+    const lost = (): void => ended.abort(new Error('the connection to a database has ended'));
+    const alive = anySignal(signal, ended.signal);
+    const watching = anySignal(alive, this.#disturbed.signal);
+    for (const database of [northbound, southbound]) database.on('disconnected', lost);
+    try {
+      const tables = [...northbound.schema.tables.keys()].filter((table) => table !== 'Connection');
+      await northbound.observe(tables, (updates) => this.#onNorthbound(updates), watching);
+      await southbound.observe(
+        [...comparedTables, ...inputTables, 'SB_Global'],
+        (updates) => this.#onSouthbound(updates),
+        watching,
+      );
+      await delay(quietMs, undefined, { signal: watching });
+      await this.#recompute(alive, watching);
+      return await this.#judge(watching);
+    } catch (error) {
+      alive.throwIfAborted();
+      if (this.#disturbed.signal.aborted) return { result: 'disturbed' };
+      throw error;
+    } finally {
+      ended.abort();
+      for (const database of [northbound, southbound]) database.off('disconnected', lost);
+    }
+  }
+
+  async #recompute(alive: AbortSignal, watching: AbortSignal): Promise<void> {
+    const { northbound } = this.#options;
+    const counter = Number(globalRow(northbound)?.nb_cfg);
+    const asked = performance.now();
+    // ovn-northd must have finished with all earlier changes, or their flows would come with those of the full computation.
+    await this.#raise(counter, [], alive);
+    await this.#until(() => this.#confirmed > counter, watching);
+    const began = performance.now();
+    this.#confirmationMs = began - asked;
+    this.#awaited = counter + 2;
+    await this.#raise(counter + 1, [['options', 'delete', new Set([trigger])]], alive);
+    const wake = (): void => this.#wake();
+    northbound.replica.on('changes', wake);
+    try {
+      // Also after a disturbance, because the pause until the next check depends on this time.
+      await this.#until(() => canCompare(northbound) && Number(globalRow(northbound)?.sb_cfg) >= this.#awaited, alive);
+    } finally {
+      northbound.replica.off('changes', wake);
+      this.#recomputationMs = performance.now() - began;
+    }
+    await this.#until(() => this.#recomputed !== undefined, watching);
+  }
+
+  /** Raises `nb_cfg` from a known value, because the southbound database may repeat the new one before this call returns. */
+  async #raise(from: number, more: readonly Mutation[], signal: AbortSignal): Promise<void> {
+    const { northbound, fence } = this.#options;
+    const table = 'NB_Global';
+    this.hasWritten = true;
+    const guard = fence();
+    await northbound
+      .transact(
+        [
+          ...guard,
+          { op: 'wait', table, where: [], columns: ['nb_cfg'], until: '==', rows: [{ nb_cfg: from }], timeout: 0 },
+          { op: 'mutate', table, where: [], mutations: [['nb_cfg', '+=', 1], ...more] },
+          { op: 'comment', comment: 'subnetes: check of ovn-northd' },
+        ],
+        signal,
+      )
+      .catch((error: unknown) => {
+        // Another client has raised the counter.
+        if (error instanceof OvsdbTransactionError && error.kind === 'timed out' && error.index === guard.length)
+          this.#disturbed.abort();
+        throw error;
+      });
+  }
+
+  async #judge(watching: AbortSignal): Promise<Outcome> {
+    const { northbound, southbound } = this.#options;
+    const updates = this.#recomputed ?? [];
+    const differences = differencesOf(
+      updates,
+      await rowsByUuid(southbound, 'Logical_DP_Group', unchangedGroups(updates), watching),
+    );
+    if (differences.length === 0) return { result: 'equal' };
+    // The answer comes after the updates of all transactions that ovn-northd can have seen.
+    await northbound.transact([{ op: 'select', table: 'NB_Global', where: [], columns: ['nb_cfg'] }], watching);
+    watching.throwIfAborted();
+    return { result: 'different', differences };
+  }
+
+  #onNorthbound(updates: readonly RowUpdate[]): void {
+    if (updates.some((update) => update.table !== 'NB_Global' || changesSettings(update))) this.#disturbed.abort();
+  }
+
+  #onSouthbound(updates: readonly RowUpdate[]): void {
+    const global = updates.find(({ table }) => table === 'SB_Global');
+    if (global?.after) this.#confirmed = Number(global.after.nb_cfg);
+    const rows = updates.filter((update) => update !== global);
+    if (this.#recomputed) {
+      if (rows.some(({ table }) => table === 'Logical_DP_Group')) this.#disturbed.abort();
+    } else if (global && changesSettings(global)) this.#disturbed.abort();
+    else if (this.#confirmed < this.#awaited ? rows.length > 0 : rows.some(changesInput)) this.#disturbed.abort();
+    else if (this.#confirmed >= this.#awaited) this.#recomputed = rows;
+    this.#wake();
+  }
+
+  async #until(isMet: () => boolean, signal: AbortSignal): Promise<void> {
+    const wake = (): void => this.#wake();
+    signal.addEventListener('abort', wake);
+    try {
+      while (!signal.aborted && !isMet())
+        await new Promise<void>((resolve) => {
+          this.#wake = resolve;
+        });
+      signal.throwIfAborted();
+    } finally {
+      signal.removeEventListener('abort', wake);
+    }
+  }
+}
+
+/** Reads those of some rows that exist. */
+export async function rowsByUuid(
+  database: OvsdbClient,
+  table: string,
+  uuids: readonly Uuid[],
+  signal: AbortSignal,
+): Promise<readonly Row[]> {
+  if (uuids.length === 0) return [];
+  const results = await database.transact(
+    uuids.map((uuid) => ({ op: 'select', table, where: [['_uuid', '==', uuid]] })),
+    signal,
+  );
+  return results.flatMap(({ rows }) => rows ?? []);
+}

@@ -1,0 +1,174 @@
+/**
+ * What an update of OVN_Southbound has really changed. ovn-northd may replace a row by an equal one, or give the same datapaths another
+ * `Logical_DP_Group`. So rows are compared by content: each stands for a subject, such as a flow, and for its members, such as datapaths. Pure.
+ */
+import { type Row, type RowUpdate, sameValue, type Uuid, type Value } from '../ovsdb/index.ts';
+import { getOrCreate } from '../store/get-or-create.ts';
+
+/** A subject whose members were wrong before the update. */
+export interface Difference {
+  readonly table: string;
+  readonly subject: string;
+  readonly missing: readonly string[];
+  readonly stale: readonly string[];
+}
+
+/** How the rows of a table are compared. */
+interface Comparison {
+  /** The columns that make up the subject. Servers of other versions lack some columns. */
+  readonly subject: readonly string[];
+  members(row: Row): readonly string[];
+  /** Columns with a group, whose datapaths are members too. */
+  readonly groups?: readonly string[];
+  /** A match that names a missing set is invalid, so even an empty set must exist. */
+  readonly mustExist?: true;
+  readonly ignoresStale?: true;
+}
+
+const elements = (value: Value): readonly string[] =>
+  value instanceof Map
+    ? [...value].map((pair) => pair.join('='))
+    : (value instanceof Set ? [...value] : value === undefined ? [] : [value]).map(String);
+
+/** The columns and options of a `Port_Binding` that ovn-controller writes. */
+const portColumnsOfNodes = ['chassis', 'additional_chassis', 'encap', 'additional_encap', 'up', 'virtual_parent'];
+const portOptionsOfNodes = /^options (additional-chassis-activated|ipv6_ra_pd_list)=/;
+
+const portColumns = [
+  'type',
+  'datapath',
+  'mac',
+  'port_security',
+  'nat_addresses',
+  'options',
+  'tag',
+  'requested_chassis',
+];
+
+/** The addresses within one entry of `nat_addresses` have no fixed order. */
+const sortedWords = (text: string): string => text.split(' ').sort().join(' ');
+
+/**
+ * A match or action without what depends on the order in which ovn-northd visits its rows: the order within a set, and the numbers of policy chains,
+ * ECMP groups, their members, and route tables. A router's policies ask for chain 0 only if an earlier router has a chain (`build_route_policies`).
+ */
+const withoutOrder = (text: string): string =>
+  text
+    .replace(/^reg9\[16\.\.31\] == 0 && \((.*)\)$/s, '$1')
+    .replace(/\b(reg9\[16\.\.31\]|reg8\[0\.\.15\]|reg8\[16\.\.31\]|reg7)( ?==? ?)[1-9]\d*\b(?![.:])/g, '$1$2N')
+    .replace(/\{([^{};]*)\}/g, (_, list: string) => `{${list.trim().split(/,\s*/).sort().join(', ')}}`);
+
+const groupTable = 'Logical_DP_Group';
+
+const comparisons: Readonly<Record<string, Comparison>> = {
+  Logical_Flow: {
+    subject: ['pipeline', 'table_id', 'priority', 'match', 'actions', 'controller_meter'],
+    members: (row) => elements(row.logical_datapath),
+    groups: ['logical_dp_group'],
+  },
+  Load_Balancer: {
+    subject: ['name', 'protocol', 'vips', 'options'],
+    members: (row) => elements(row.datapaths),
+    groups: ['datapath_group', 'ls_datapath_group', 'lr_datapath_group'],
+  },
+  Address_Set: { subject: ['name'], members: (row) => elements(row.addresses), mustExist: true },
+  Port_Group: { subject: ['name'], members: (row) => elements(row.ports), mustExist: true },
+  // A disabled port stays in the flood groups until the next full computation, and so may an empty group.
+  Multicast_Group: { subject: ['datapath', 'name'], members: (row) => elements(row.ports), ignoresStale: true },
+  Port_Binding: {
+    subject: ['logical_port'],
+    members: (row) =>
+      portColumns
+        .flatMap((column) =>
+          elements(row[column]).map((each) => `${column} ${column === 'nat_addresses' ? sortedWords(each) : each}`),
+        )
+        .filter((each) => !portOptionsOfNodes.test(each)),
+  },
+};
+
+/** The tables in which a difference can be found. */
+export const comparedTables: readonly string[] = [...Object.keys(comparisons), groupTable];
+
+/** Further tables that others write, and from which ovn-northd computes flows. */
+export const inputTables: readonly string[] = [
+  'Chassis',
+  'Encap',
+  'BFD',
+  'IGMP_Group',
+  'Service_Monitor',
+  'Learned_Route',
+];
+
+/** Whether an update gives ovn-northd other input. It may then change flows for a good reason. */
+export const changesInput = ({ table, before, after }: RowUpdate): boolean =>
+  table === 'Port_Binding' && before && after
+    ? portColumnsOfNodes.some((column) => !sameValue(before[column], after[column]))
+    : inputTables.includes(table);
+
+const groupsOf = (table: string, row: Row | undefined): readonly Uuid[] =>
+  (comparisons[table]?.groups ?? []).flatMap((column) => elements(row?.[column]));
+
+/** The groups that updated rows name, and that the update has left alone. {@link differencesOf} needs their rows. */
+export function unchangedGroups(updates: readonly RowUpdate[]): readonly Uuid[] {
+  const named = new Set(
+    updates.flatMap(({ table, before, after }) => [...groupsOf(table, before), ...groupsOf(table, after)]),
+  );
+  for (const { table, before, after } of updates) if (table === groupTable) named.delete((before ?? after)!._uuid);
+  return [...named];
+}
+
+type Side = 'before' | 'after';
+
+/** The differences of one update. */
+export function differencesOf(updates: readonly RowUpdate[], unchanged: readonly Row[]): readonly Difference[] {
+  const groups = new Map<Uuid, Readonly<Record<Side, Row | undefined>>>(
+    unchanged.map((row) => [row._uuid, { before: row, after: row }]),
+  );
+  const subjects = new Map<string, { table: string; subject: string } & Record<Side, Row[]>>();
+  const found: Difference[] = [];
+  for (const update of updates) {
+    const { table, before, after } = update;
+    if (table === groupTable) {
+      groups.set((before ?? after)!._uuid, update);
+      // The flows of a group that is changed in place have other datapaths now, and no update of their own.
+      if (before && after)
+        found.push({ table, subject: after._uuid, ...compared(elements(before.datapaths), elements(after.datapaths)) });
+    }
+    for (const side of ['before', 'after'] as const) {
+      const [row, columns] = [update[side], comparisons[table]?.subject];
+      if (!row || !columns) continue;
+      const text = (column: string) =>
+        elements(row[column])
+          .map(table === 'Logical_Flow' ? withoutOrder : String)
+          .sort();
+      const subject = columns.flatMap((column) => text(column).map((each) => `${column}=${each}`)).join(' ');
+      getOrCreate(subjects, `${table} ${subject}`, () => ({ table, subject, before: [], after: [] }))[side].push(row);
+    }
+  }
+  // Thousands of flows can move between the same two groups of a thousand datapaths.
+  const known = new Map<string, ReturnType<typeof compared>>();
+  for (const { table, subject, ...rows } of subjects.values()) {
+    const { members, mustExist, ignoresStale } = comparisons[table]!;
+    const parts = (side: Side) => ({
+      own: rows[side].flatMap(members),
+      named: rows[side].flatMap((row) => groupsOf(table, row)),
+    });
+    const sides = { before: parts('before'), after: parts('after') };
+    const all = (side: Side): readonly string[] => [
+      ...sides[side].own,
+      ...sides[side].named.flatMap((uuid) => elements(groups.get(uuid)?.[side]?.datapaths)),
+    ];
+    const { missing, stale } = getOrCreate(known, JSON.stringify(sides), () => compared(all('before'), all('after')));
+    if (missing.length > 0 || (stale.length > 0 && !ignoresStale) || (mustExist && rows.before.length === 0))
+      found.push({ table, subject, missing, stale });
+  }
+  return found;
+}
+
+function compared(before: readonly string[], after: readonly string[]): Pick<Difference, 'missing' | 'stale'> {
+  const [earlier, later] = [new Set(before), new Set(after)];
+  return {
+    missing: [...later].filter((each) => !earlier.has(each)),
+    stale: [...earlier].filter((each) => !later.has(each)),
+  };
+}
