@@ -53,6 +53,8 @@ export class Line<Inputs extends LineInputs> {
   readonly #intake: (() => void)[] = [];
   /** Owners whose present rows were not found in the replica yet. */
   readonly #unconfirmed = new Set<Owner>();
+  /** Owners whose rows in the database belong to an object that was deleted. A new object of that name must not keep them. */
+  readonly #deleted = new Set<Owner>();
   readonly #states: OwnerStates<Inputs>;
   readonly #schedule = new Schedule(() => this.#options.intervalMs?.(this.#progress.lagMs) ?? 0);
   readonly #deletionGuard: DeletionGuard;
@@ -137,6 +139,7 @@ export class Line<Inputs extends LineInputs> {
     const owner = `${kind}/${key}`;
     if (!this.#translations.remove(kind, key)) return;
     this.#deletionGuard.gone(owner, seen);
+    if (seen) this.#deleted.add(owner);
     this.#forget(owner);
   }
 
@@ -242,7 +245,7 @@ export class Line<Inputs extends LineInputs> {
     const difference = diff(this.#assembly, this.#replica, ownership, installation, () => false);
     const left = [...this.#unconfirmed].filter((owner) => except.includes(splitOwner(owner).kind));
     this.#confirm(difference, [...left, ...difference.orphaned, ...difference.foreignChildren]);
-    if (this.#assembly.touched.size === 0) this.#deletionGuard.settled();
+    this.#noteIfSettled();
     if (this.#unconfirmed.size < before) this.#drain();
   }
 
@@ -335,7 +338,7 @@ export class Line<Inputs extends LineInputs> {
       this.#options.observer?.committed?.(result.transactions, changes, performance.now() - started);
     }
     this.#drift.clearForeign();
-    if (this.#assembly.touched.size === 0) this.#deletionGuard.settled();
+    this.#noteIfSettled();
     this.#options.observer?.passed?.();
     this.#drain();
   }
@@ -405,6 +408,7 @@ export class Line<Inputs extends LineInputs> {
   }
 
   #recall(owner: Owner): Output {
+    if (this.#deleted.has(owner)) return nothing;
     const { database, ownership, installation } = this.#options;
     const find = (table: string, of: Owner) => {
       const rules = ownership.tables[table];
@@ -422,6 +426,13 @@ export class Line<Inputs extends LineInputs> {
     this.#standby?.forget(owner);
     this.#progress.forget(owner);
     this.#states.forget(owner);
+  }
+
+  /** Once all rows are as wanted, none of a deleted object is left. */
+  #noteIfSettled(): void {
+    if (this.#assembly.touched.size > 0) return;
+    this.#deletionGuard.settled();
+    this.#deleted.clear();
   }
 
   #difference(): Difference {
@@ -453,6 +464,7 @@ export class Line<Inputs extends LineInputs> {
     for (const owner of this.#unconfirmed) {
       if (busy.has(owner)) continue;
       this.#unconfirmed.delete(owner);
+      this.#deleted.delete(owner);
       this.#states.programmed(owner, this.#progress.isConfirmed(owner));
       // The database has what is wanted, so both can be one in memory.
       for (const { table, uuid, columns } of this.#assembly.output(owner)?.rows ?? [])

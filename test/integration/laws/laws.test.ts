@@ -289,7 +289,8 @@ describe('the laws of the line', function () {
     const before = await bed.dump();
     const old = life.find('Subnet/s1');
     assert.ok(old);
-    life.remove(old);
+    // Only a new list shows the replacement. After a deletion that the line has watched, the old rows go.
+    life.remove(old, false);
     life.put(moved, withheld);
     await life.reported();
     const state = (of: ControllerLine) => of.store.world.get('Programming', 'Subnet/s1')?.state;
@@ -319,7 +320,7 @@ describe('the laws of the line', function () {
     const old = life.find('Subnet/s3');
     assert.ok(old);
     // The next hop is nowhere, so b has no router, and s3 stays in a, where its egress goes by g1.
-    life.remove(old);
+    life.remove(old, false);
     life.put(
       vpc('b', { staticRoutes: [{ name: 'out', destination: '0.0.0.0/0', nextHops: ['10.9.9.9'] }] }),
       subnet('s3', 'b', ['10.1.1.0/24', 'fd01:1::/64']),

@@ -185,6 +185,18 @@ describe('the line', function () {
     assert.deepEqual(await ofSubnets('Logical_Switch'), ['subnet/web']);
   });
 
+  it('lets no object keep the rows of a deleted one of the same name, however soon it follows', async () => {
+    const one = life();
+    const first = subnet('db', 'a', ['10.1.1.0/24']);
+    one.put(...small(), first);
+    await one.start();
+    one.remove(first);
+    one.put(subnet('db', 'gone', ['10.1.2.0/24']));
+    await one.settled();
+    assert.equal(one.store.world.get('Programming', 'Subnet/db')?.state, 'withheld');
+    assert.deepEqual(await ofSubnets('Logical_Switch'), ['subnet/web']);
+  });
+
   it('writes nothing of an owner that needs what the server refused, and the rest of the same pass', async () => {
     await bed.write(
       { op: 'insert', table: 'Logical_Router', uuidName: 'r', row: { name: 'theirs', ports: new Set(['p']) } },
