@@ -1,8 +1,11 @@
 // A MirrorSession copies the packets of its selected pods, and no others, to permitted sinks only, and ends in time.
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run } from '../../tools/command.ts';
 import { type Cluster, interfacesOf, type RunningPod } from '../support/bed/cluster.ts';
+import { Daemon } from '../support/bed/processes.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { mirrorSession } from '../support/expect/objects.ts';
 import { assertWentOn, Flood } from '../support/packets/flood.ts';
@@ -133,6 +136,25 @@ describe('a MirrorSession', function () {
     return (mirroredNow - mirrored) / Math.max(packetsNow - packets, 1);
   }
 
+  /** What a UDP socket of n1 receives while a pod there sends a broadcast, which the node's mirror copies, and then a packet to the node. */
+  async function heardByNode({ from }: RunningPod): Promise<string> {
+    const { manifest } = cluster.bed;
+    const { netns, address, directory } = cluster.bed.node('n1');
+    const file = join(directory, 'heard');
+    const command = ['socat', '-d', '-d', '-u', 'UDP4-RECV:7009', `CREATE:${file}`];
+    const ready = { kind: 'line', pattern: /starting data transfer/ } as const;
+    const server = await Daemon.start({ name: 'heard', manifest, netns, command, ready });
+    const send = (text: string, to: string) =>
+      from('socat', ['-u', '-', `UDP4-DATAGRAM:${to}:7009,broadcast`], { input: `${text}\n` });
+    const copied = await Capture.start(netns, 'udp port 7009', 'mirror0');
+    await send('copy', '255.255.255.255');
+    assert.ok(await copied.arrived(1, 10, '255.255.255.255'));
+    await send('direct', address.ipv4);
+    await eventually('the node hears its pod', 20, async () => (await readFile(file, 'utf8')).includes('direct'));
+    await Promise.all([copied.stop(), server.kill()]);
+    return readFile(file, 'utf8');
+  }
+
   it('gives way to the mirror of a whole node, which copies the pods of all namespaces there', async () => {
     const { web1, far, other, foreign } = pods;
     await cluster.apply(mirrorSession('look', 'team', 'web', { nodeInterface: {} }));
@@ -150,6 +172,7 @@ describe('a MirrorSession', function () {
         assert.ok(await n1!.arrived(3, 10, 'echo reply'));
       });
       assert.equal(frames(seen.n1), 6);
+      assert.equal(await heardByNode(late), 'direct\n', 'the node takes no copy for a packet to itself');
       await cluster.deletePod('late', 'default');
     } finally {
       await cluster.kubectl('label', 'node', 'n1', 'ids-');

@@ -1,6 +1,7 @@
 /** The kernel's side of the interfaces that ovs-vswitchd creates: those of node attachments (ovn0), and those of mirrors. */
 
-import { forwarding, type KernelObject, link, route, sysctl } from '../../kernel/objects.ts';
+import { chain, quoted } from '../../kernel/nft.ts';
+import { forwarding, type KernelObject, link, route, sysctl, table } from '../../kernel/objects.ts';
 import type { World } from '../../store/store.ts';
 import type { AgentInputs } from '../facts.ts';
 import { flowDevices } from '../mirrors/flow-copies.ts';
@@ -55,6 +56,16 @@ export function mirrorsKernel(world: World<AgentInputs>): ReadonlyMap<string, re
 /** The objects of one mirror. A pod's port can be no output of a mirror, because it would lose its own network: so the kernel hands the copies on. */
 export function mirrorObjects({ device, handTo }: MirrorDevice): readonly KernelObject[] {
   return [
+    // The node would take a copied broadcast for a packet to itself, so any pod could reach its UDP ports. Captures and the Redirect see the
+    // copies before this hook, and the reassembly of fragments (priority -400) comes after it.
+    table(
+      `subnetes-copies-${device}`,
+      chain('prerouting', 'type filter hook prerouting priority -450; policy accept;', [
+        `iifname ${quoted([device])} drop`,
+      ]),
+    ),
+    // Copied ARP requests must not fill the node's neighbour table.
+    sysctl(`net/ipv4/conf/${device}/arp_ignore`, 8),
     // Otherwise the node would send solicitations of its own there.
     sysctl(`net/ipv6/conf/${device}/disable_ipv6`, 1),
     link({ name: device, createdBy }),
