@@ -130,10 +130,19 @@ const effects: Readonly<Record<string, (row: Row) => readonly Effect[]>> = {
 function namedSets(rowsOf: RowsOf): ReadonlyMap<string, readonly string[]> {
   const sets = new Map<string, readonly string[]>();
   const portNames = new Map(rowsOf('Logical_Switch_Port').map((row) => [atom(row._uuid), `"${text(row.name)}"`]));
+  // These add no address to a group.
+  const toRouters = new Set(
+    rowsOf('Logical_Switch_Port').flatMap((row) => (text(row.type) === 'router' ? `"${text(row.name)}"` : [])),
+  );
   for (const row of rowsOf('Address_Set')) sets.set(`$${text(row.name)}`, elements(row.addresses));
   for (const row of rowsOf('Port_Group')) {
     const [name, ports] = [text(row.name), elements(row.ports).map((port) => portNames.get(port) ?? port)];
-    for (const each of [`@${name}`, `$${name}_ip4`, `$${name}_ip6`]) sets.set(each, ports);
+    sets.set(`@${name}`, ports);
+    for (const family of ['ip4', 'ip6'])
+      sets.set(
+        `$${name}_${family}`,
+        ports.filter((port) => !toRouters.has(port)),
+      );
   }
   return sets;
 }
@@ -150,8 +159,12 @@ const operand = /(?<=== )(\{[^}]*\}|[^\s()]+)/g;
 export function ambiguousRows(rowsOf: (table: string) => readonly Record<string, unknown>[]): readonly string[] {
   const [datapaths, sets] = [datapathsByRow(rowsOf), namedSets(rowsOf)];
   const rivals = new Map<string, Rule[]>();
+  // A NAT row that allows no address matches no packet.
+  const emptySets = new Set(
+    rowsOf('Address_Set').flatMap((row) => (text(row.addresses) === '' ? atom(row._uuid) : [])),
+  );
   for (const [table, effectsOf] of Object.entries(effects))
-    for (const row of rowsOf(table))
+    for (const row of rowsOf(table).filter((each) => !emptySets.has(text(each.allowed_ext_ips))))
       for (const effect of effectsOf(row))
         getOrCreate(rivals, `${table} ${effect.place} ${effect.match.replace(operand, '')}`, () => []).push({
           ...effect,

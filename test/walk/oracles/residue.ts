@@ -1,4 +1,5 @@
 // Nothing may be left after all steps are undone.
+import { chassisMacsKey } from '../../../src/node/ownership.ts';
 import { listNetns } from '../../support/bed/bed-ledger.ts';
 import { difference, type Inventory, inventory } from '../../support/expect/inventory.ts';
 import { openFlow, southboundOf, withoutZones } from '../../support/recomputation/dumps.ts';
@@ -28,7 +29,8 @@ export async function checkResidue(stage: Stage, journal: Journal, first: Invent
   const lines = await persistent(async () =>
     difference(first, await takeInventory(stage)).flatMap(({ kind, lost, left }) => [
       ...lost.map((each) => `lost ${kind}: ${each}`),
-      ...left.map((each) => `left ${kind}: ${each}`),
+      // The agent shares this setting with other programs, so it empties the value and keeps the key.
+      ...left.filter((each) => each !== `${chassisMacsKey} `).map((each) => `left ${kind}: ${each}`),
     ]),
   );
   journal.report('residue', lines);
