@@ -22,7 +22,8 @@ export async function checkRestarts({ stage, dice }: View, journal: Journal, cel
       // A new agent lists the chains of a table in another order.
       (await nodeSnapshot(cluster, node.name)).map((line) => line.replace(/\{ \d{3} /, '{ ')),
       lines,
-      (await openFlow(node, datapaths)).map(withoutZones),
+      // A new ovn-northd may or may not name the first chain of a router's policies.
+      (await openFlow(node, datapaths)).map((flow) => withoutZones(flow).replace('reg9=0/0xffff0000,', '')),
     ];
   };
   const before = await outputs();
