@@ -150,7 +150,8 @@ function endingOf(story: Story): Ending {
     const text = `Dropped by ${names.end(packet.to)}: its externalTrafficPolicy is Local, and node ${node} has no ready endpoint.`;
     return { verdict: 'Dropped', text, by: [['Service', packet.to.key ?? '']] };
   }
-  if (packet.to.kind === 'Node')
+  // On a physical network, its routers decide whether the packet reaches the node.
+  if (packet.to.kind === 'Node' && type !== 'localnet')
     return {
       verdict: 'Delivered',
       text: `${sender} reaches ${names.end(packet.to)} ${traffic}${thanks}.`,

@@ -159,6 +159,17 @@ describe('the answer about a packet', () => {
     assert.doesNotMatch(answerFor('203.0.113.1'), /VpcPeering/);
   });
 
+  it('does not say that a packet reaches a node if it leaves for a physical network', () => {
+    const toNode: Packet = {
+      ...packet('shop/web', 'shop/db'),
+      to: { kind: 'Node', key: 'n1', address: '172.30.0.11' },
+    };
+    const verdictAt = (port: string, type: string) =>
+      answerOf(world, 'shop', toNode, { steps: [], ending: { kind: 'output', port, type } }, rows).verdict;
+    assert.equal(verdictAt('subnet/campus/physical', 'localnet'), 'Left');
+    assert.equal(verdictAt('join/prod/node/n1', ''), 'Delivered');
+  });
+
   it('blames source ranges only for a drop before load balancing', () => {
     const toService: Packet = {
       ...packet('shop/web', 'shop/db'),
