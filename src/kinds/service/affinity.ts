@@ -20,8 +20,8 @@ export interface Hashes {
 export const onSwitch: Hashes = { place: 'switch', client: ['eth_src'], connection: [] };
 
 /**
- * Without fields, the datapath's cached flows name an OpenFlow group that ovn-controller deletes when the endpoints change. With them, no
- * connection is lost then, but ovs-vswitchd handles the first packet of each. See docs/decisions/ovn-faults.md.
+ * Without fields, the datapath's cached flows name an OpenFlow group that an unpatched ovn-controller deletes when the endpoints change.
+ * With them, no connection is lost then, but ovs-vswitchd handles the first packet of each. See docs/decisions/ovn-faults.md.
  */
 export const byConnection: Hashes = { ...onSwitch, connection: ['eth_src', 'tp_src'] };
 
