@@ -21,6 +21,7 @@ export class DummyChassis {
   readonly #directory: string;
   /** By logical port, or `underlay` and `physnet`. Each device writes what it sends to a pcap file. */
   readonly #ports = new Map<string, { readonly device: string; readonly pcap: number }>();
+  #devices = 0;
   #socket: Socket | undefined;
   #switch: JsonRpcConnection | undefined;
   #controller: Daemon | undefined;
@@ -78,15 +79,21 @@ export class DummyChassis {
   }
 
   /** Starts the ovn-controller of a build, in the place of the one that runs. */
-  async startController(root: OvnRoot): Promise<void> {
+  async startController(root: OvnRoot): Promise<Daemon> {
     await this.#controller?.kill();
     const ready = { kind: 'line', pattern: /br-int.mgmt: connected/ } as const;
     this.#controller = await this.#daemon('ovn-controller', root, { command: ['ovn-controller', '--pidfile'], ready });
+    return this.#controller;
+  }
+
+  /** A file in the folder with its sockets. */
+  path(name: string): string {
+    return join(this.#directory, name);
   }
 
   /** Adds the device for a port, without telling OVN about it. */
   async addDevice(port: string, bridge = 'br-int'): Promise<void> {
-    const device = `p${this.#ports.size}`;
+    const device = `p${this.#devices++}`;
     const file = join(this.#directory, `${device}.pcap`);
     await this.tool(
       'ovs-vsctl',
@@ -110,6 +117,14 @@ export class DummyChassis {
     if (!this.#ports.has(port)) await this.addDevice(port);
     const ids = [`external_ids:iface-id="${port}"`, `external_ids:iface-id-ver="${version}"`];
     await this.tool('ovs-vsctl', 'set', 'Interface', this.#ports.get(port)!.device, ...ids);
+  }
+
+  /** Removes the device of a port. */
+  async unplug(port: string): Promise<void> {
+    const { device, pcap } = this.#ports.get(port)!;
+    await this.tool('ovs-vsctl', 'del-port', device);
+    closeSync(pcap);
+    this.#ports.delete(port);
   }
 
   /** Waits for the mark after which the agent lets a pod start. */

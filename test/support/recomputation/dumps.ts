@@ -81,20 +81,34 @@ export function southboundOf(rowsOf: (table: string) => readonly Row[]): Southbo
     const flow = `${mapOf(row.external_ids)['stage-name']} ${row.priority} (${withoutFirstChain(String(row.match))}) ${row.actions} ${text(row.tags)} ${text(row.controller_meter)}`;
     return datapaths.map((datapath) => `Logical_Flow ${datapath} ${flow.trimEnd()}`);
   });
+  // ovsdb-server can keep a flood group's reference to a deleted port. OVN's daemons skip such a reference.
+  const withoutDeletedPorts = (row: Row): Row => ({
+    ...row,
+    ports: ['set', elements(row.ports).filter((port) => names.has(uuidOf(port)))],
+  });
   const others = tables
     .filter((table) => table !== 'Logical_Flow' && table !== 'Logical_DP_Group')
-    .flatMap((table) => rowsOf(table).map((row) => `${table} ${columns(row)}`));
+    .flatMap((table) =>
+      rowsOf(table).map((row) => `${table} ${columns(table === 'Multicast_Group' ? withoutDeletedPorts(row) : row)}`),
+    );
   const datapaths = new Map(rowsOf('Datapath_Binding').map((row) => [Number(row.tunnel_key), text(row._uuid)]));
   return { lines: [...flows, ...others], datapaths };
 }
 
-/** The flows of br-int without learned ones. A group stands as its buckets, a conjunction as a digest of its flow, and a datapath by name. */
 export async function openFlow(node: BedNode, datapaths: ReadonlyMap<number, string>): Promise<readonly string[]> {
-  const dump = async (...args: readonly string[]): Promise<readonly string[]> =>
-    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', '--no-names', ...args, 'br-int'], { timeout: 120_000 })).stdout
-      .split('\n')
-      .map((line) => line.trim());
-  const [rawFlows, rawGroups] = await Promise.all([dump('--no-stats', 'dump-flows'), dump('dump-groups')]);
+  const dump = async (...args: readonly string[]): Promise<string> =>
+    (await node.exec('ovs-ofctl', ['-O', 'OpenFlow15', '--no-names', ...args, 'br-int'], { timeout: 120_000 })).stdout;
+  const [flows, groups] = await Promise.all([dump('--no-stats', 'dump-flows'), dump('dump-groups')]);
+  return openFlowOf({ flows, groups }, datapaths);
+}
+
+/** The flows of br-int without learned ones. A group stands as its buckets, a conjunction as a digest of its flow, and a datapath by name. */
+export function openFlowOf(
+  dumps: { readonly flows: string; readonly groups: string },
+  datapaths: ReadonlyMap<number, string>,
+): readonly string[] {
+  const linesOf = (text: string): readonly string[] => text.split('\n').map((line) => line.trim());
+  const [rawFlows, rawGroups] = [linesOf(dumps.flows), linesOf(dumps.groups)];
   const groups = new Map(
     rawGroups.flatMap((line) =>
       line.startsWith('group_id=') ? [[/\d+/.exec(line)![0], line.replace(/^group_id=\d+,/, '')] as const] : [],

@@ -31,7 +31,7 @@ export function withoutHarmless(
       return 'flows of a datapath that the node no longer needs';
     if (isStale && datapath?.startsWith('subnet/') && !whole.has(datapath))
       return 'flows of a switch whose last port has left the node';
-    if (isStale && /^Multicast_Group .*name: _MC_flood_l2; tunnel_key/.test(line)) return 'an empty flood group';
+    if (isStale && /^Multicast_Group .*name: _MC_flood(_l2)?; tunnel_key/.test(line)) return 'an empty flood group';
     return undefined;
   };
   const kinds = [...missing.map((line) => kindOf(line, false)), ...stale.map((line) => kindOf(line, true))];

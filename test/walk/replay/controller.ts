@@ -1,0 +1,154 @@
+// The replay of a southbound log into the ovn-controller of one node, on the dummy datapath.
+import type { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
+import type { Daemon } from '../../support/bed/processes.ts';
+import { DummyChassis } from '../../support/dummy/chassis.ts';
+import { type Difference, differenceOf, openFlowOf, southboundOf } from '../../support/recomputation/dumps.ts';
+import { withoutHarmless } from '../../support/recomputation/harmless.ts';
+import { Channel } from './channel.ts';
+import { Database } from './database.ts';
+import { isUpdate, rowOf, type Transaction } from './log.ts';
+import { foreignChanges, type Node, portEventsOf, settingsIn } from './node-history.ts';
+import type { Comparison, Plan, Subject } from './replay.ts';
+
+/** ovn-controller starts after the transaction in which the node registered, and the replay ends before the node is removed. */
+export function controllerPlan(log: readonly Transaction[], node: Node): Plan {
+  const touching = (has: 'before' | 'written'): number =>
+    log.findIndex(({ changes }) => changes.some((change) => change.id === node.id && change[has] === undefined));
+  const [first, end] = [touching('before') + 1, touching('written')];
+  return {
+    transactions: log
+      .slice(first, end < 0 ? undefined : end)
+      .filter(
+        (each) => foreignChanges(each, node).length + portEventsOf(each, node).length + settingsIn(each, node).size > 0,
+      ),
+    comparisonRate: 0.1,
+    start: (bed) => Controller.start(bed, node, log.slice(0, first)),
+  };
+}
+
+/** The output of ovs-ofctl. */
+interface Tables {
+  readonly flows: string;
+  readonly groups: string;
+}
+
+class Controller implements Subject {
+  daemon!: Daemon;
+  readonly #bed: OvsdbBed;
+  readonly #node: Node;
+  readonly #chassis: DummyChassis;
+  readonly #southbound: Database;
+  readonly #local: Database;
+  #control!: Channel;
+  #sequence = 0;
+
+  private constructor(bed: OvsdbBed, node: Node, chassis: DummyChassis, southbound: string) {
+    this.#bed = bed;
+    this.#node = node;
+    this.#chassis = chassis;
+    this.#southbound = new Database('OVN_Southbound', southbound);
+    this.#local = new Database('Open_vSwitch', chassis.path('db.sock'));
+  }
+
+  static async start(bed: OvsdbBed, node: Node, earlier: readonly Transaction[]): Promise<Controller> {
+    const { endpoint } = await bed.standalone({ file: bed.root.schema('ovn-sb') });
+    const chassis = new DummyChassis(bed, 1);
+    await chassis.start(endpoint, []);
+    const controller = new Controller(bed, node, chassis, endpoint);
+    await controller.#configure(new Map(['system-id', 'hostname'].map((key) => [key, node.name])));
+    for (const transaction of earlier) await controller.write(transaction);
+    await controller.#southbound.watch(['Datapath_Binding', 'Port_Binding']);
+    await controller.#local.watch(['Port']);
+    await controller.#startDaemon();
+    await controller.settle();
+    return controller;
+  }
+
+  causesRecomputation(transaction: Transaction): boolean {
+    return transaction.changes.some(
+      (change) =>
+        change.table === 'Chassis' ||
+        (change.table === 'Datapath_Binding' && !isUpdate(change)) ||
+        (change.table === 'Port_Binding' && Boolean(rowOf(change).type) && !isUpdate(change)),
+    );
+  }
+
+  canJoin(): boolean {
+    return true;
+  }
+
+  async write(transaction: Transaction): Promise<void> {
+    await this.#southbound.write(foreignChanges(transaction, this.#node));
+    await this.#configure(settingsIn(transaction, this.#node));
+    for (const { port, isPlugged, version } of portEventsOf(transaction, this.#node))
+      await (isPlugged ? this.#chassis.plug(port, version) : this.#chassis.unplug(port));
+  }
+
+  /** ovn-controller also reacts to its own claims, and to the tunnels and patch ports that it has added. */
+  async settle(): Promise<void> {
+    const updates = (): number => this.#southbound.updates + this.#local.updates;
+    for (let seen = -1; seen !== updates(); ) {
+      seen = updates();
+      await this.#local.waitFor('Interface', 'ofport', ['set', []], 'none');
+      await this.#southbound.transact({
+        op: 'update',
+        table: 'SB_Global',
+        where: [],
+        row: { nb_cfg: ++this.#sequence },
+      });
+      await this.#southbound.waitFor('Chassis_Private', 'nb_cfg', this.#sequence, 'some');
+      await Promise.all([this.#southbound.catchUp(), this.#local.catchUp()]);
+    }
+  }
+
+  async compare(): Promise<Comparison> {
+    await this.settle();
+    const wasIncremental = (await this.#control.call('inc-engine/show-stats', 'lflow_output', 'recompute')) === '0';
+    const before = await this.#tables();
+    // Unlike inc-engine/recompute, this also forgets the cached expressions.
+    await this.#control.call('lflow-cache/flush');
+    await this.settle();
+    await this.#control.call('inc-engine/clear-stats');
+    return { ...this.#difference(before, await this.#tables()), wasIncremental };
+  }
+
+  /** Conntrack zones and groups must keep their numbers too, because tracked connections and cached flows outlast the process. */
+  async compareWithRestart(): Promise<Difference> {
+    const before = await this.#tables();
+    await this.#startDaemon();
+    await this.settle();
+    const after = await this.#tables();
+    const { missing, stale } = this.#difference(before, after);
+    const groupsOf = ({ groups }: Tables): readonly string[] => groups.match(/group_id=.*/g) ?? [];
+    return { missing: [...missing, ...differenceOf(groupsOf(before), groupsOf(after)).missing], stale };
+  }
+
+  #difference(before: Tables, after: Tables): Difference {
+    const { missing, stale } = differenceOf(before.flows.split('\n'), after.flows.split('\n'));
+    if (missing.length + stale.length === 0) return { missing, stale };
+    const { datapaths } = southboundOf(this.#southbound.snapshot());
+    const fresh = openFlowOf(after, datapaths);
+    return withoutHarmless(differenceOf(openFlowOf(before, datapaths), fresh), fresh);
+  }
+
+  async #tables(): Promise<Tables> {
+    const dump = (...command: readonly string[]): Promise<string> =>
+      this.#chassis.tool('ovs-ofctl', '-O', 'OpenFlow15', '--no-names', ...command, 'br-int');
+    return { flows: await dump('--no-stats', 'dump-flows'), groups: await dump('dump-groups') };
+  }
+
+  async #configure(settings: ReadonlyMap<string, string>): Promise<void> {
+    if (settings.size === 0) return;
+    const bridges = settings.get('ovn-bridge-mappings')?.match(/(?<=:)[^,]+/g) ?? [];
+    await this.#chassis.tool(
+      'ovs-vsctl',
+      ...['set', 'Open_vSwitch', '.', ...[...settings].map(([key, value]) => `external_ids:${key}="${value}"`)],
+      ...bridges.flatMap((bridge) => ['--', '--may-exist', 'add-br', bridge]),
+    );
+  }
+
+  async #startDaemon(): Promise<void> {
+    this.daemon = await this.#chassis.startController(this.#bed.root);
+    this.#control = new Channel(this.#chassis.path(`ovn-controller.${this.daemon.pid}.ctl`));
+  }
+}
