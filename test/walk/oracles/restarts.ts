@@ -4,7 +4,7 @@ import { patient } from '../../../tools/patience.ts';
 import { nodeSnapshot } from '../../support/expect/node-snapshot.ts';
 import { northboundSnapshot } from '../../support/expect/northbound-snapshot.ts';
 import { eventually } from '../../support/packets/traffic.ts';
-import { openFlow, southboundOf, withoutZones } from '../../support/recomputation/dumps.ts';
+import { openFlow, southboundOf } from '../../support/recomputation/dumps.ts';
 import type { Journal } from '../journal.ts';
 import type { Cell } from './expected/cell.ts';
 import type { View } from './expected/view.ts';
@@ -23,7 +23,7 @@ export async function checkRestarts({ stage, dice }: View, journal: Journal, cel
       (await nodeSnapshot(cluster, node.name)).map((line) => line.replace(/\{ \d{3} /, '{ ')),
       lines,
       // A new ovn-northd may or may not name the first chain of a router's policies.
-      (await openFlow(node, datapaths)).map((flow) => withoutZones(flow).replace('reg9=0/0xffff0000,', '')),
+      (await openFlow(node, datapaths)).map((flow) => flow.replace('reg9=0/0xffff0000,', '')),
     ];
   };
   const before = await outputs();
