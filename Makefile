@@ -9,14 +9,18 @@ TIME := TIMEFORMAT='  %Rs'; time
 TESTS := $(RUN) test/support/run/run-tests.ts
 
 # The quick targets take a Kubernetes that others have compiled. The tests and the demo run the OVN that is published, with its patches.
-test test-unit test-e2e test-kernel test-lifecycle test-neighbours walk: export KUBERNETES ?= prebuilt
-demo setup test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench walk: export OVN_BUILD ?= source
+setup test test-unit test-e2e test-kernel test-lifecycle test-neighbours walk: export KUBERNETES ?= prebuilt
+demo setup setup-all test test-unit test-e2e test-all test-kernel test-lifecycle test-neighbours conformance endurance bench walk: export OVN_BUILD ?= source
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-setup: node_modules/.package-lock.json ## install what is missing: packages, node modules, OVN versions, kube-apiserver (minutes once, then a second)
+setup: node_modules/.package-lock.json ## get what "make test" needs: packages, node modules, OVN versions, Kubernetes (minutes once, then a second)
 	@$(RUN) tools/setup.ts
+	@$(RUN) test/support/run/sweep.ts crashed
+
+setup-all: node_modules/.package-lock.json ## the same for "make test-all", which also compiles the pinned Kubernetes and its test server agnhost
+	@$(RUN) tools/setup.ts --all
 	@$(RUN) test/support/run/sweep.ts crashed
 
 node_modules/.package-lock.json: package-lock.json
@@ -61,10 +65,11 @@ verify: node_modules/.package-lock.json ## fail when anything generated is stale
 	@node_modules/.bin/mocha --reporter dot test/unit/pages.test.ts
 	@$(MAKE) --no-print-directory lint
 
-test: verify setup build ## check types and style, then run the gate: all tiers without the folders "extended"; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
+test: node_modules/.package-lock.json ## check types and style, then run the gate: all tiers without the folders "extended"; FILES='qos reach' runs all files with one of these words in their path, LANES=4 side by side
+	@$(MAKE) --no-print-directory --jobs=3 verify setup build
 	@$(TESTS) $(FILES)
 
-test-all: verify setup build ## run every test: the folders "extended", larger samples, every OVN version, endurance and the lifecycle
+test-all: verify setup-all build ## run every test: the folders "extended", larger samples, every OVN version, endurance and the lifecycle
 	@NEW_SEEDS=1 $(TESTS) --full $(FILES)
 	@$(if $(FILES),,$(MAKE) --no-print-directory --keep-going endurance test-lifecycle)
 
@@ -83,10 +88,10 @@ test-neighbours: setup build ## run Subnetes with the real Helm, Argo CD, Flux a
 test-kernel: setup build ## run the end-to-end tests on the kernel's datapath, in guests if this kernel has none, and install on two servers
 	@$(TESTS) --kernel $(FILES)
 
-conformance: setup build ## run upstream's tests of sig-network and ClusterNetworkPolicy on real nodes and in guests (over an hour); FOCUS=regexp: only these
+conformance: setup-all build ## run upstream's tests of sig-network and ClusterNetworkPolicy on real nodes and in guests (over an hour); FOCUS=regexp: only these
 	@$(RUN) test/conformance/main.ts
 
-endurance: setup build ## what a real cluster survives under traffic, an upgrade and the way back included, and that scaling leaves nothing; SURVIVAL_SECONDS=600 ROUNDS=20 PODS=100 is the whole proof
+endurance: setup-all build ## what a real cluster survives under traffic, an upgrade and the way back included, and that scaling leaves nothing; SURVIVAL_SECONDS=600 ROUNDS=20 PODS=100 is the whole proof
 	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/unit/fuzz/*.test.ts'
 	@OVN_ROLE=1 node_modules/.bin/mocha $(patsubst %,test/e2e/%.test.ts,extended/gateway extended/gateway-move mirror multicast physical-pods virtual-ips virtual-machines)
 
@@ -116,9 +121,7 @@ lock: node_modules/.package-lock.json ## write the newest versions of Debian's p
 image: build ## write the container images to dist/, without Docker; the first time it compiles OVN
 	@$(RUN) tools/write-image.ts
 
-bench: build ## measure the main figures against baselines of the same run, into docs/bench (about 45 minutes); ONLY=all or ONLY=images,dpdk chooses items, sizes stand in bench/main.ts
-	@$(RUN) tools/setup.ts
-	@$(RUN) test/support/run/sweep.ts crashed
+bench: setup-all build ## measure the main figures against baselines of the same run, into docs/bench (about 45 minutes); ONLY=all or ONLY=images,dpdk chooses items, sizes stand in bench/main.ts
 	@DATAPATH=userspace $(RUN) bench/main.ts
 
 sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or KEEP=1 left behind
@@ -127,4 +130,4 @@ sweep: node_modules/.package-lock.json ## remove test beds that crashed runs or 
 clean: ## remove what make built in this folder (the cache outside stays)
 	@rm -rf dist
 
-.PHONY: help kind lock release endurance image setup build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-neighbours conformance walk demo demo-down bench sweep clean
+.PHONY: help kind lock release endurance image setup setup-all build generate docs golden lint format verify test test-all test-unit test-e2e test-kernel test-lifecycle test-neighbours conformance walk demo demo-down bench sweep clean

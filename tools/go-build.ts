@@ -87,11 +87,6 @@ export async function goProgram(
   return path;
 }
 
-/** Whether a module's program is there, so that {@link goPrograms} need not build it. */
-export async function isBuilt(module: GoModule, name: string): Promise<boolean> {
-  return exists(join(await cacheFolder(module), name));
-}
-
 async function cacheFolder({ folder, cache, ownSources = ['main.go'] }: GoModule): Promise<string> {
   const sources = await Promise.all(['go.mod', 'go.sum', ...ownSources].map((file) => readIfThere(join(folder, file))));
   const key = createHash('sha256')

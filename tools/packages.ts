@@ -40,6 +40,8 @@ export const packages: readonly string[] = [
   'chromium-headless-shell',
   // Guests load their modules with the programs of this machine.
   'kmod',
+  // The compilation of OVN would install these itself, and could start only after that second run of apt-get.
+  ...['autoconf', 'automake', 'libtool'],
 ];
 
 /** The packages among `wanted` that are not installed. */
@@ -68,9 +70,21 @@ export async function installPackages(
   log: (line: string) => void,
   wanted: readonly string[] = packages,
 ): Promise<void> {
+  if ((await missingPackages(wanted)).length === 0) return;
+  const installed = turn.then(() => installMissing(log, wanted));
+  turn = installed.catch(() => {});
+  await installed;
+}
+
+/** The installations of this process take turns: without-services.sh removes its policy when the first one ends. */
+let turn: Promise<unknown> = Promise.resolve();
+
+let hasFreshLists = false;
+
+async function installMissing(log: (line: string) => void, wanted: readonly string[]): Promise<void> {
   const missing = await missingPackages(wanted);
-  if (missing.length === 0) return log(`packages: all ${wanted.length} are installed`);
-  log(`packages: installing ${missing.join(' ')} (once, about 30 s) …`);
+  if (missing.length === 0) return;
+  log(`packages: installing ${missing.join(' ')} (once) …`);
   const started = performance.now();
   const sudo = process.getuid?.() === 0 ? [] : ['sudo', '-E'];
   const apt = async (...args: readonly string[]): Promise<void> => {
@@ -86,7 +100,8 @@ export async function installPackages(
       }
     }
   };
-  await apt('-qq', 'update');
+  if (!hasFreshLists) await apt('-qq', 'update');
+  hasFreshLists = true;
   await apt(
     '-qq',
     'install',

@@ -1,13 +1,13 @@
-// "make setup": everything that the tests need from outside the repository. Says what it does and how long it took;
-// a second run finds everything there and takes about a second. With --no-real-nodes it leaves out what only clusters with kubelets and the
-// tests of other OVN versions need.
+// "make setup": what "make test" needs from outside the repository. Says what it does and how long it took; a second run finds everything
+// there and takes about a second. With --all it also compiles agnhost, which only tests outside of "make test" and the benchmarks run.
 import { parseArgs } from 'node:util';
 import { ContainerRuntimeUnavailableError, containerRuntime } from './container-runtime.ts';
-import { corednsBinary } from './coredns/build.ts';
+import { DebianPrograms } from './debian-programs.ts';
 import { demoImages } from './demo/images.ts';
+import { helmBinary } from './helm/build.ts';
 import { containerImages } from './images.ts';
 import { kubectlProgram } from './kubectl.ts';
-import { kubernetesBinaries, programsToBuild } from './kubernetes/build.ts';
+import { kubernetesBinaries } from './kubernetes/build.ts';
 import { clusterPrograms } from './kubernetes/prebuilt.ts';
 import { chosenOvnVersion, OvnUnavailableError, type OvnVersion, ovnRoot } from './ovn-root.ts';
 import { installPackages } from './packages.ts';
@@ -16,55 +16,45 @@ import { downloadImageParts } from './product-image.ts';
 const log = (line: string): void => console.log(line);
 const started = performance.now();
 
-const { values: options } = parseArgs({ options: { 'no-real-nodes': { type: 'boolean' } } });
-const everything = options['no-real-nodes'] !== true;
-const programs = everything ? ([...clusterPrograms, 'agnhost', 'kubectl'] as const) : (['kube-apiserver'] as const);
+const { values: options } = parseArgs({ options: { all: { type: 'boolean', default: false } } });
 
-const missing = await programsToBuild(programs);
-if (missing.length > 0)
-  log(`setup: about ${minutes(missing)} minutes on two cores, once: it compiles parts of Kubernetes`);
-
-// One side waits for downloads while the other needs the processors.
-const parts = await Promise.allSettled([unpackPackages(), compile()]);
+// The compilation of OVN takes longest. All else runs beside it, where it leaves a processor idle or waits for downloads.
+const installed = installPackages(log);
+const kubernetes = kubernetesBinaries(
+  [...clusterPrograms, 'kubectl', ...(options.all ? (['agnhost'] as const) : [])],
+  log,
+);
+const parts = await Promise.allSettled([
+  installed.then(() => ovnRoot(chosenOvnVersion(), log)),
+  installed.then(otherPackages),
+  Promise.all([installed, kubernetes]).then(realNodes),
+]);
 for (const part of parts) if (part.status === 'rejected') throw part.reason;
-try {
-  if (everything) await Promise.all([containerImages(log), demoImages(log)]);
-} catch (error) {
-  if (!(error instanceof ContainerRuntimeUnavailableError)) throw error;
-  log(`${error.message} (tests on real nodes will be skipped)`);
-}
 log(`kubectl: ${await kubectlProgram(log)}`);
 log(`setup: done after ${((performance.now() - started) / 1000).toFixed(1)} s`);
 
-/** kube-apiserver has most of the packages that the others need as well. */
-function minutes(names: readonly string[]): number {
-  if (!names.includes('kube-apiserver')) return 2;
-  return names.length === 1 ? 4 : 8;
-}
-
-async function compile(): Promise<void> {
-  await kubernetesBinaries(programs, log);
-  if (everything) await corednsBinary(log);
-}
-
-async function unpackPackages(): Promise<void> {
-  await installPackages(log);
-  for (const version of new Set<OvnVersion>(
-    everything ? [chosenOvnVersion(), '23.03', '25.03', '26.03'] : [chosenOvnVersion()],
-  )) {
+async function otherPackages(): Promise<void> {
+  // Only some tests need these, and they try again.
+  const optional = (error: unknown): void => log(`setup goes on without a part: ${error}`);
+  for (const name of ['bgp', 'bird'] as const) await DebianPrograms.of(name, log).catch(optional);
+  await helmBinary(log).catch(optional);
+  for (const version of ['23.03', '25.03', '26.03'] satisfies OvnVersion[]) {
+    if (version === chosenOvnVersion()) continue;
     try {
       await ovnRoot(version, log);
     } catch (error) {
-      // Only the version that was asked for is needed; tests on the others can be left out.
-      if (!(error instanceof OvnUnavailableError) || version === chosenOvnVersion()) throw error;
+      if (!(error instanceof OvnUnavailableError)) throw error;
       log(`${error.message} (tests on it will be skipped)`);
     }
   }
-  // Only the image and its tests need these, and they try again.
-  if (everything)
-    await downloadImageParts(log).catch((error: unknown) => log(`parts of the image are missing: ${error}`));
+  await downloadImageParts(log).catch(optional);
+}
+
+async function realNodes(): Promise<void> {
   try {
     await containerRuntime(log);
+    await demoImages(log);
+    if (options.all) await containerImages(log);
   } catch (error) {
     if (!(error instanceof ContainerRuntimeUnavailableError)) throw error;
     log(`${error.message} (tests on real nodes will be skipped)`);

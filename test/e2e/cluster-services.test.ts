@@ -1,17 +1,20 @@
 // `subnetes connect` between two clusters, and examples/two-clusters: a Service that both export. Each case builds on the one before.
+// extended/cluster-set-dns.test.ts asks CoreDNS for its names.
 import assert from 'node:assert/strict';
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { parseAllDocuments } from 'yaml';
-import { derivedName } from '../../src/model/clusters/service-exports.ts';
+import { derivedName, importLabel, sourceClusterLabel } from '../../src/model/clusters/service-exports.ts';
 import { linkPorts } from '../../src/net/cluster-link.ts';
 import type { RunningPod } from '../support/bed/cluster.ts';
-import { multiclusterKinds, startClusterSetDns, startControllerManager } from '../support/bed/multicluster.ts';
+import { multiclusterKinds, startControllerManager } from '../support/bed/multicluster.ts';
 import { runSubnetes } from '../support/bed/subnetes.ts';
 import { otherServer, type Side, TwoClusters } from '../support/bed/two-clusters.ts';
+import { exportedMembers } from '../support/expect/exported-members.ts';
 import { eventually, fetchTcpTimes } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const standard = '/apis/multicluster.x-k8s.io/v1alpha1/namespaces/market';
 const system = '/api/v1/namespaces/subnetes-system';
@@ -23,7 +26,6 @@ describe('Services of two clusters', function () {
   let both: TwoClusters;
   let east: Side;
   let west: Side;
-  let resolve: (name: string) => Promise<readonly string[]>;
   let pods: Record<'east' | 'west' | 'client', RunningPod>;
 
   const get = async ({ cluster }: Side, path: string) => (await cluster.bed.kube.server.request('GET', path)).body;
@@ -80,10 +82,7 @@ describe('Services of two clusters', function () {
     const options = { definitions: await multiclusterKinds(), networkConfig: { clusterName: undefined } };
     both = await TwoClusters.up({ east: options, west: options });
     ({ east, west } = both);
-    [resolve] = await Promise.all([
-      startClusterSetDns(east.cluster),
-      ...both.sides.map(({ cluster }) => startControllerManager(cluster)),
-    ]);
+    await Promise.all(both.sides.map(({ cluster }) => startControllerManager(cluster)));
   });
 
   after(() => both?.down());
@@ -144,7 +143,7 @@ describe('Services of two clusters', function () {
       assert.equal(await status('GET', path), 403, path);
   });
 
-  it('stay as they are when one admin connects them again', async () => {
+  extendedIt('stay as they are when one admin connects them again', async () => {
     const before = await Promise.all(both.sides.map(made));
     assert.deepEqual(
       before.map(({ length }) => length),
@@ -175,11 +174,6 @@ describe('Services of two clusters', function () {
     ]);
     pods = { east: all[0], west: all[1], client: all[2] };
     const addresses = await addressesOfImport(east);
-    await eventually(
-      'DNS knows the import',
-      60,
-      async () => (await resolve(clusterSetName('prices')))[0] === addresses[0],
-    );
     for (const address of addresses) await answeredBy(pods.client, address, pods.east, pods.west);
     await answeredBy(pods.west, (await addressesOfImport(west))[0]!, pods.east, pods.west);
     await answeredBy(
@@ -225,25 +219,13 @@ describe('Services of two clusters', function () {
   });
 
   it('name the pods of a headless Service that only the other cluster has, until its export goes', async () => {
-    const metadata = { name: 'members', namespace: 'market' };
-    const { name, namespace, uid, ipv4 } = pods.west;
-    await west.cluster.apply(
-      { apiVersion: 'v1', kind: 'Service', metadata, spec: { clusterIP: 'None', ports: [{ port: 8080 }] } },
-      {
-        apiVersion: 'discovery.k8s.io/v1',
-        kind: 'EndpointSlice',
-        metadata: {
-          ...metadata,
-          labels: { 'kubernetes.io/service-name': 'members', 'service.kubernetes.io/headless': '' },
-        },
-        addressType: 'IPv4',
-        ports: [{ name: '', port: 8080 }],
-        endpoints: [{ addresses: [ipv4], hostname: 'first', targetRef: { kind: 'Pod', namespace, name, uid } }],
-      },
-      { apiVersion: 'multicluster.x-k8s.io/v1alpha1', kind: 'ServiceExport', metadata },
-    );
-    for (const each of ['members', 'first.west.members'])
-      await eventually(`DNS knows ${each}`, 60, async () => (await resolve(clusterSetName(each))).join() === ipv4);
+    await west.cluster.apply(...exportedMembers(pods.west));
+    const slices = `/apis/discovery.k8s.io/v1/endpointslices?labelSelector=${importLabel}=members,${sourceClusterLabel}=west`;
+    const endpoint = await eventually('the import has a slice', 60, async () => {
+      const { items } = await get(east, slices);
+      return items[0]?.endpoints?.[0];
+    });
+    assert.deepEqual([endpoint.hostname, endpoint.addresses], ['first', [pods.west.ipv4]]);
     await west.cluster.bed.kube.api.call('DELETE', `${standard}/serviceexports/members`);
     await eventually('its import is gone', 60, async () =>
       (await imports(east)).every((each) => each === 'prices' || each.startsWith(derivedName('prices'))),
@@ -297,30 +279,33 @@ describe('Services of two clusters', function () {
     assert.deepEqual(await uids(), before);
   });
 
-  it('answer from the own cluster while the link is down, and from both while the token is revoked', async () => {
-    const [address] = (await addressesOfImport(east)) as [string];
-    await subnetes(
-      west,
-      0,
-      'connect',
-      '--peer-name',
-      'east',
-      '--new-token',
-      '--invite',
-      file('west.json'),
-      '--server',
-      otherServer,
-    );
-    await east.block(linkPorts.clear);
-    await east.says('VpcPeering', 'market-west', 'LinkDown');
-    await answeredBy(pods.client, address, pods.east);
-    await east.block(undefined);
-    await east.says('RemoteCluster', 'west', 'AccessDenied');
-    await answeredBy(pods.client, address, pods.east, pods.west);
-    assert.match(await subnetes(east, 0, 'connect', '--accept', file('west.json')), /are connected/);
-  });
+  extendedIt(
+    'answer from the own cluster while the link is down, and from both while the token is revoked',
+    async () => {
+      const [address] = (await addressesOfImport(east)) as [string];
+      await subnetes(
+        west,
+        0,
+        'connect',
+        '--peer-name',
+        'east',
+        '--new-token',
+        '--invite',
+        file('west.json'),
+        '--server',
+        otherServer,
+      );
+      await east.block(linkPorts.clear);
+      await east.says('VpcPeering', 'market-west', 'LinkDown');
+      await answeredBy(pods.client, address, pods.east);
+      await east.block(undefined);
+      await east.says('RemoteCluster', 'west', 'AccessDenied');
+      await answeredBy(pods.client, address, pods.east, pods.west);
+      assert.match(await subnetes(east, 0, 'connect', '--accept', file('west.json')), /are connected/);
+    },
+  );
 
-  it('are parted, connected again and given new tokens by one admin', async () => {
+  extendedIt('are parted, connected again and given new tokens by one admin', async () => {
     await subnetes(east, 0, 'disconnect', 'west', ...toWest(), '--force');
     assert.deepEqual(await Promise.all(both.sides.map(made)), [[], []]);
     await subnetes(east, 0, 'connect', ...toWest(), '--server', otherServer, '--peer-server', otherServer);

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { run } from '../../tools/command.ts';
+import { demoImages } from '../../tools/demo/images.ts';
 import { bundledImages } from '../support/bed/bundled.ts';
 import { Cluster } from '../support/bed/cluster.ts';
 import { kernelDatapath } from '../support/bed/datapath.ts';
@@ -19,7 +20,8 @@ describe('subnetes install on nodes without OVN', function () {
 
   before(async function () {
     try {
-      cluster = await Cluster.bare({ kubelets: true, openVSwitch: false, preloaded: bundledImages });
+      const ownImages = await demoImages(console.error);
+      cluster = await Cluster.bare({ kubelets: true, openVSwitch: false, ownImages, preloaded: bundledImages });
     } catch (error) {
       if (!isUnavailable(error)) throw error;
       console.log(`      ${error.message}`);

@@ -12,6 +12,7 @@ import { borrowCluster } from '../support/bed/shared-real-cluster.ts';
 import { forPod, ip, namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
 import { assertNoPodTraces } from '../support/expect/residue.ts';
 import { assertReaches, eventually, fetchHttp, inNamespace, type Runner } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 /** Pods in private Vpcs that start at once and ask for a name; BURST=50 for the whole proof. */
 const askers = Number(process.env.BURST ?? 6);
@@ -64,7 +65,7 @@ describe('pods on real nodes', function () {
   it('answer to exec, logs and port-forward', async () => {
     const pod = on('n2')[0]!;
     assert.equal((await cluster.kubectl('exec', pod.name, '--', 'hostname')).trim(), pod.name);
-    assert.match(await cluster.kubectl('logs', pod.name), /Started HTTP server on port 8080/);
+    assert.match(await cluster.kubectl('logs', pod.name), /serving HTTP on port 8080/);
     const flags = [`--kubeconfig=${cluster.bed.kube.kubeconfig}`, '--address=127.0.0.1'];
     const forward = await Daemon.start({
       name: 'port-forward',
@@ -109,7 +110,7 @@ describe('pods on real nodes', function () {
     await cluster.deletePod('host');
   });
 
-  it('whose liveness probe fails are restarted with the addresses that they have', async () => {
+  extendedIt('whose liveness probe fails are restarted with the addresses that they have', async () => {
     const probe = { httpGet: { path: '/', port: 9 }, periodSeconds: 1, failureThreshold: 2 };
     const { readinessProbe: _, ...server } = testServer(cluster.bed.images.agnhost);
     const spec = {
@@ -129,7 +130,7 @@ describe('pods on real nodes', function () {
     await cluster.deletePod('ill');
   });
 
-  it('whose readiness probe fails stay unready and are reached all the same', async () => {
+  extendedIt('whose readiness probe fails stay unready and are reached all the same', async () => {
     const readinessProbe = { httpGet: { path: '/', port: 9 }, periodSeconds: 1, failureThreshold: 1 };
     const spec = {
       nodeName: 'n1',
@@ -153,7 +154,7 @@ describe('pods on real nodes', function () {
     await cluster.deletePod('shy');
   });
 
-  it('get a new sandbox when the old one is killed', async () => {
+  extendedIt('get a new sandbox when the old one is killed', async () => {
     const pod = await cluster.runPod('phoenix', { node: 'n2' });
     const { kubelet, machine } = cluster.bed.node('n2');
     const before = await kubelet.sandboxProcess(pod.uid);
@@ -169,7 +170,7 @@ describe('pods on real nodes', function () {
     await cluster.deletePod('phoenix');
   });
 
-  it('of a StatefulSet keep the addresses that are reserved for their names', async () => {
+  extendedIt('of a StatefulSet keep the addresses that are reserved for their names', async () => {
     const names = ['db-0', 'db-1'];
     // Nothing is said about addresses: a member has for ever what its name got first.
     await cluster.apply(...names.map((name) => ip(name, 'default', 'default', forPod(name))));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { run, searchPath } from '../command.ts';
-import { GoBuildError, type GoModule, type GoProgram, goPrograms, isBuilt } from '../go-build.ts';
+import { GoBuildError, type GoModule, type GoProgram, goPrograms } from '../go-build.ts';
 import { condaFolder } from '../lock/conda.ts';
 import { prebuiltKubernetes, wantsPrebuilt } from './prebuilt.ts';
 
@@ -76,15 +76,6 @@ export async function pinnedBinary(program: KubernetesProgram, log?: (line: stri
   return path;
 }
 
-/** Those of the programs that {@link kubernetesBinaries} would have to build. */
-export async function programsToBuild(programs: readonly KubernetesProgram[]): Promise<readonly KubernetesProgram[]> {
-  const module = await goModule();
-  const there = await Promise.all(
-    programs.map(async (name) => (await installedProgram(name)) !== undefined || (await isBuilt(module, name))),
-  );
-  return programs.filter((_, index) => !there[index]);
-}
-
 const goProgram = (name: KubernetesProgram): GoProgram => ({
   name,
   source: packages[name],
@@ -97,7 +88,8 @@ async function goModule(): Promise<GoModule> {
   // Without these the server calls itself v0.0.0-master, which clients refuse to compare with.
   const stamp = { gitVersion: version, gitMajor: major, gitMinor: minor };
   const variables = Object.entries(stamp).map(([name, value]) => [`k8s.io/component-base/version.${name}`, value]);
-  return { folder, cache: 'kubernetes', version, variables: Object.fromEntries(variables) };
+  const patience = '5 to 15 minutes';
+  return { folder, cache: 'kubernetes', version, patience, variables: Object.fromEntries(variables) };
 }
 
 const found = new Map<KubernetesProgram, Promise<string | undefined>>();

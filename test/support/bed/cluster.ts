@@ -405,12 +405,12 @@ export class Cluster {
   }
 }
 
-/** A container that serves HTTP at port 8080 (/hostname, /clientip) and UDP at 8081: agnhost's netexec. */
+/** A container that serves HTTP at port 8080 (/hostname, /clientip): agnhost's netexec. */
 export function testServer(agnhost: string): { readonly name: string; readonly [field: string]: unknown } {
   return {
     name: 'main',
     image: agnhost,
-    args: ['netexec', '--http-port=8080', '--udp-port=8081'],
+    args: ['netexec', '--http-port=8080'],
     readinessProbe: { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 1 },
   };
 }

@@ -3,6 +3,7 @@
 import { compiledCoredns } from '../../../tools/coredns/build.ts';
 import { flannelImage } from '../../../tools/flannel/build.ts';
 import { helmBinary } from '../../../tools/helm/build.ts';
+import { containerImages } from '../../../tools/images.ts';
 import { kubeRouterImage } from '../../../tools/kube-router/build.ts';
 import { pinnedBinary } from '../../../tools/kubernetes/build.ts';
 import { neighbours } from '../../../tools/neighbours/index.ts';
@@ -11,6 +12,7 @@ import { productImage } from '../../../tools/product-image.ts';
 import { speakerRoot } from '../bed/bgp.ts';
 import { newOvnImage } from '../bed/bundled.ts';
 import type { TestFile } from './schedule.ts';
+import { isInGate, needsRealNodes, tierOf } from './tiers.ts';
 
 const needs = [
   { named: /\bhelmBinary\(/, build: helmBinary },
@@ -28,8 +30,16 @@ const needs = [
   })),
 ] as const;
 
+/** The real nodes of "make test" have the demo's images. Those of other tests may run Kubernetes' own agnhost. */
+const mayRunAgnhost = ({ path, text }: TestFile): boolean =>
+  !isInGate(path) &&
+  (needsRealNodes(path) || tierOf(path) === 'servers' || /\bkubelets: true|\brealCluster\(/.test(text));
+
 /** Finds or builds what these files call for. After a failure their tests try again, and fail or skip themselves. */
 export async function prepare(files: readonly TestFile[], log: (line: string) => void): Promise<void> {
-  for (const { named, build } of needs)
-    if (files.some(({ text }) => named.test(text))) await build(log).catch((error: unknown) => log(String(error)));
+  const builds = [
+    ...needs.filter(({ named }) => files.some(({ text }) => named.test(text))).map(({ build }) => build),
+    ...(files.some(mayRunAgnhost) ? [containerImages] : []),
+  ];
+  for (const build of builds) await build(log).catch((error: unknown) => log(String(error)));
 }
