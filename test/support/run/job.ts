@@ -60,7 +60,7 @@ const outputGrace = 5000;
  * Runs a job to its end.
  * @param eventFile a path that does not exist yet
  * @param print is called with each line of output
- * @param signal ends the process, which removes its test beds, and rejects
+ * @param signal ends the process, which removes its test beds, and rejects once it has ended
  */
 export async function runJob(
   job: Job,
@@ -85,7 +85,6 @@ export async function runJob(
   const child = spawn(program, rest, {
     cwd: repository,
     stdio: ['ignore', 'pipe', 'pipe'],
-    ...(signal ? { signal } : {}),
     env: {
       ...(deadlines.patience && { PATIENCE: String(deadlines.patience) }),
       ...process.env,
@@ -97,6 +96,8 @@ export async function runJob(
       SUBNETES_NODE_FLAGS: flags.join(' '),
     },
   });
+  const interrupt = (): boolean => child.kill('SIGTERM');
+  signal?.addEventListener('abort', interrupt);
   let killed: string | undefined;
   const kill = (reason: string): void => {
     killed = reason;
@@ -117,6 +118,8 @@ export async function runJob(
   clearTimeout(silence);
   clearTimeout(total);
   if (job.guest) guestsOn[core]! -= 1;
+  signal?.removeEventListener('abort', interrupt);
+  signal?.throwIfAborted();
   const lines = existsSync(eventFile) ? readFileSync(eventFile, 'utf8').trim().split('\n') : [];
   const events = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as TestEvent);
   const badEnd = killed ?? (code === 0 ? undefined : `mocha ended with ${code ?? 'a signal'}`);

@@ -3,7 +3,7 @@
 // end-to-end tests on the kernel's datapath. --neighbours runs the tests with other projects' programs instead.
 // Other arguments choose files by a part of their path.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { cpus, tmpdir } from 'node:os';
+import { constants, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chosenOvnVersion, OvnUnavailableError, type OvnVersion, ovnRoot } from '../../../tools/ovn-root.ts';
@@ -64,6 +64,8 @@ if (!Number.isInteger(lanes()) || lanes() < 1) throw new Error(`LANES=${process.
 
 const matching = chooseFiles();
 const withLong = options.full || options.kernel || options.neighbours || wanted.length > 0;
+// For the cases that extended.ts leaves out.
+process.env.SUBNETES_GATE ??= withLong ? '0' : '1';
 const leftOut = matching.filter((file) => !withLong && !isInGate(file.path));
 const files = matching.filter((file) => !leftOut.includes(file));
 const chosen = chosenOvnVersion();
@@ -94,7 +96,7 @@ const idleBefore = idleSeconds();
 
 // Mocha processes are not in the terminal's reach when only this one is told to end.
 const interrupted = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupted.abort());
+for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupted.abort(signal));
 
 announce();
 const progress = setInterval(() => {
@@ -115,7 +117,8 @@ try {
 }
 // Processes that had to be killed left their test beds behind.
 await Bed.sweep();
-report();
+if (interrupted.signal.aborted) reportInterruption(interrupted.signal.reason as NodeJS.Signals);
+else report();
 
 function chooseFiles(): readonly TestFile[] {
   const isChosen = (path: string): boolean =>
@@ -155,6 +158,7 @@ function announce(): void {
 }
 
 async function run(job: Job): Promise<void> {
+  if (interrupted.signal.aborted) return;
   const lines: string[] = [];
   const since = performance.now();
   running.set(job, since);
@@ -166,8 +170,11 @@ async function run(job: Job): Promise<void> {
   };
   const stalledBefore = (time: number): boolean => stalls.explain(time);
   const limits = { ...deadlines(patience(job), job), stalledBefore };
-  const result = await runJob(job, events, limits, print, interrupted.signal);
+  const result = await runJob(job, events, limits, print, interrupted.signal).catch((error: unknown) => {
+    if (!interrupted.signal.aborted) throw error;
+  });
   running.delete(job);
+  if (result === undefined) return;
   finished.push({ job, result });
   const { passed, failures, seconds, cpuSeconds } = result;
   const times = `${seconds.toFixed(0)} s, CPU ${cpuSeconds.toFixed(0)} s`;
@@ -189,11 +196,19 @@ function report(): void {
   const { line, green } = totals(finished);
   console.log(`\n${(seconds / 60).toFixed(1)} min, processors idle for ${(idle * 100).toFixed(0)} % of it`);
   if (leftOut.length > 0)
-    console.log(`not run: ${leftOut.length} files in test/servers and the folders "extended"; make test-all runs them`);
+    console.log(
+      `not run: ${leftOut.length} files in test/servers and the folders "extended", and the extended cases of other files; make test-all runs them`,
+    );
   console.log(`${summary(finished)}\n\n${line}`);
   const summaryFile = process.env.SUBNETES_SUMMARY ?? '';
   if (summaryFile !== '') writeFileSync(summaryFile, `${line}\n`);
   process.exitCode = green ? 0 : 1;
+}
+
+function reportInterruption(signal: NodeJS.Signals): void {
+  const done = `${finished.length} of ${count} processes had ended, with ${totals(finished).line}`;
+  console.log(`\n${summary(finished)}\n\ninterrupted by ${signal}: ${done}`);
+  process.exitCode = 128 + constants.signals[signal];
 }
 
 /** Seconds that the processors of this machine were idle since it started, summed over all. */
