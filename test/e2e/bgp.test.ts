@@ -10,6 +10,7 @@ import { underlayHostAddress as outside } from '../support/bed/external.ts';
 import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually } from '../support/packets/traffic.ts';
 import { serveWhoAsks } from '../support/packets/who-asks.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const clients = [outside.ipv4, outside.ipv6];
 const pool = { loadBalancerIPPool: 'public' };
@@ -98,7 +99,7 @@ describe('BGP', function () {
     }
   });
 
-  it('withdraws from a cordoned node what others can take, and nothing else', async () => {
+  extendedIt('withdraws from a cordoned node what others can take, and nothing else', async () => {
     await cordon('n2', true);
     await scene.hears(web.map(only), ['n1', 'n3']);
     await scene.hears(near.map(only), ['n2']);
@@ -114,7 +115,7 @@ describe('BGP', function () {
     }
   });
 
-  it('withdraws nothing when agent, controller and speaker are replaced', async () => {
+  extendedIt('withdraws nothing when agent, controller and speaker are replaced', async () => {
     const before = await scene.router.history();
     await Promise.all([cluster.restartAgent('n2'), cluster.restartController()]);
     await eventually(
@@ -182,7 +183,7 @@ describe('BGP', function () {
     await cluster.kubectl('delete', 'networkpolicy', 'closed', '-n', 't');
   });
 
-  it('announces single pods with hostRoutes, and no Subnet with source NAT', async () => {
+  extendedIt('announces single pods with hostRoutes, and no Subnet with source NAT', async () => {
     await cluster.apply(
       bgpPeer('fabric', { announce: [{ subnet: 'default' }, pool, { subnet: 'open', hostRoutes: true }] }),
     );

@@ -14,6 +14,7 @@ import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support
 import { clusterNetworkPolicy, inForce, networkPolicy } from '../support/expect/policies.ts';
 import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { eventually, serveTcp } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const program = fileURLToPath(new URL('../support/packets/names.py', import.meta.url));
 const webPort = 7000;
@@ -223,7 +224,7 @@ describe('policies with domain names', function () {
     await cluster.kubectl('-n', 'kube-system', 'delete', 'networkpolicy', 'closed');
   });
 
-  it('let DNS go on while the agent is away, with the names that are known', async () => {
+  extendedIt('let DNS go on while the agent is away, with the names that are known', async () => {
     const [known, unknown] = [fresh(2), fresh(1)];
     assert.deepEqual(await connect(client, known), allOk(known));
     await cluster.agents.get('n1')?.kill();

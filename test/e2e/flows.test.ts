@@ -10,6 +10,7 @@ import { runSubnetes } from '../support/bed/subnetes.ts';
 import { endpointSlices, forPod, ip, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { inForce, networkPolicy } from '../support/expect/policies.ts';
 import { askUdp, eventually, fetchTcp, ping, serveUdp } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 /** Sends one datagram to each of 5,000 ports. */
 const scan = `
@@ -232,7 +233,7 @@ describe('subnetes flows', function () {
     }
   });
 
-  it('says what a flood made it leave out, and goes on after a restart of the agent', async () => {
+  extendedIt('says what a flood made it leave out, and goes on after a restart of the agent', async () => {
     watch = await FlowWatch.start(admin, '--pod', 'shop/db-0');
     await eventually('packets are left out', 60, async () => {
       await batch.from('/usr/bin/python3', ['-c', scan, db.ipv4 ?? '']);
@@ -244,7 +245,7 @@ describe('subnetes flows', function () {
     assert.match(watch.stderr, /the limits left out \d+ packets/);
   });
 
-  it("leaves a user's export of policy decisions its samples", async function () {
+  extendedIt("leaves a user's export of policy decisions its samples", async function () {
     if (chosenOvnVersion() === '23.03') return this.skip();
     const address = cluster.bed.external.underlayHost.addresses[0]!.split('/')[0];
     const spec = { protocol: 'IPFIX', content: 'PolicyDecisions', collectors: [{ address, port: 4739 }] };

@@ -11,6 +11,7 @@ import { Daemon } from '../support/bed/processes.ts';
 import { namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
 import { assertReaches, eventually, pingSeries } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { extendedIt } from '../support/run/extended.ts';
 import { tolerate } from '../support/run/tolerance.ts';
 
 const apiVersion = 'subnetes.io/v1alpha1';
@@ -167,7 +168,7 @@ describe('a Gateway', function () {
     }
   });
 
-  it('fails over when Open vSwitch or ovn-controller of its node is killed, and recovers', async () => {
+  extendedIt('fails over when Open vSwitch or ovn-controller of its node is killed, and recovers', async () => {
     const node = cluster.bed.node('n1');
     await during('ovs-vswitchd is killed', 8, async () => {
       await node.kill('ovs-vswitchd');
@@ -239,7 +240,7 @@ describe('a Gateway', function () {
     await isOn('n1');
   });
 
-  it('fails over when the uplink of its node loses its link, and reports it', async () => {
+  extendedIt('fails over when the uplink of its node loses its link, and reports it', async () => {
     const { external } = cluster.bed;
     await during('the link is gone', 8, async () => {
       await external.cut('n1');
@@ -266,7 +267,7 @@ describe('a Gateway', function () {
     await cluster.wait('vprov/phys');
   });
 
-  it('leaves a node where gateways are denied for maintenance', async () => {
+  extendedIt('leaves a node where gateways are denied for maintenance', async () => {
     await during('gateways are denied on its node', 6, async () => {
       await allowGateways('n1', 'Denied');
       await isOn('n2');
@@ -294,35 +295,38 @@ describe('a Gateway', function () {
       return (await seen()) === addresses.map((each) => `192.0.2.${each}`).join(' ');
     });
 
-  it('shares traffic with a Gateway of the same priority, and replaces one with a lower number that fails', async () => {
-    const second = { placement: { replicas: 1, preferredNodes: ['n2'], nodeSelector: hostname('n2') } };
-    await cluster.apply(gateway('second', 110, second), team('out', 'second'));
-    await isOn('n2', 'second');
-    await isSeenAs(100, 110);
+  extendedIt(
+    'shares traffic with a Gateway of the same priority, and replaces one with a lower number that fails',
+    async () => {
+      const second = { placement: { replicas: 1, preferredNodes: ['n2'], nodeSelector: hostname('n2') } };
+      await cluster.apply(gateway('second', 110, second), team('out', 'second'));
+      await isOn('n2', 'second');
+      await isSeenAs(100, 110);
 
-    // The only node of one is dead; the southbound database still says that it carries it, and its flows are lost until the Node is NotReady.
-    await cluster.bed.node('n2').setUnderlay('down');
-    await kubeletSays('n2', 'Unknown');
-    await says('no node', (it) => ready(it)?.reason === 'NoEligibleNode', 'second');
-    await isSeenAs(100);
-    await cluster.bed.node('n2').setUnderlay('up');
-    await kubeletSays('n2', 'True');
-    await isOn('n2', 'second');
-    await isSeenAs(100, 110);
+      // The only node of one is dead; the southbound database still says that it carries it, and its flows are lost until the Node is NotReady.
+      await cluster.bed.node('n2').setUnderlay('down');
+      await kubeletSays('n2', 'Unknown');
+      await says('no node', (it) => ready(it)?.reason === 'NoEligibleNode', 'second');
+      await isSeenAs(100);
+      await cluster.bed.node('n2').setUnderlay('up');
+      await kubeletSays('n2', 'True');
+      await isOn('n2', 'second');
+      await isSeenAs(100, 110);
 
-    await cluster.apply(gateway('second', 110, { ...second, priority: 10 }));
-    await isSeenAs(110);
-    await allowGateways('n2', 'Denied');
-    await says('no node', (it) => ready(it)?.status === 'False', 'second');
-    await isSeenAs(100);
-    await allowGateways('n2', 'Allowed');
-    await isSeenAs(110);
-    await cluster.apply(team('out'));
-    await cluster.kubectl('delete', 'vgw', 'second', '--timeout=30s');
-    await isSeenAs(100);
-  });
+      await cluster.apply(gateway('second', 110, { ...second, priority: 10 }));
+      await isSeenAs(110);
+      await allowGateways('n2', 'Denied');
+      await says('no node', (it) => ready(it)?.status === 'False', 'second');
+      await isSeenAs(100);
+      await allowGateways('n2', 'Allowed');
+      await isSeenAs(110);
+      await cluster.apply(team('out'));
+      await cluster.kubectl('delete', 'vgw', 'second', '--timeout=30s');
+      await isSeenAs(100);
+    },
+  );
 
-  it('fails over when its Node is deleted', async () => {
+  extendedIt('fails over when its Node is deleted', async () => {
     await isOn('n1');
     await during('its Node is removed', 8, async () => {
       await cluster.kubectl('delete', 'node', 'n1', '--timeout=30s');

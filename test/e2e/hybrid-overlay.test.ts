@@ -19,6 +19,7 @@ import {
   type Runner,
   socatServer,
 } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const nodes = ['n1', 'n2'] as const;
 const ours = '/apis/subnetes.io/v1alpha1';
@@ -279,7 +280,7 @@ describe('the hybrid overlay', function () {
       await cluster.kubectl('delete', 'subnets.subnetes.io/team', 'vpcs.subnetes.io/team');
     });
 
-    it('leaves out a node whose range a pod uses until that is gone, and refuses new IPs there', async () => {
+    extendedIt('leaves out a node whose range a pod uses until that is gone, and refuses new IPs there', async () => {
       await cluster.apply(ip('squatter', 'default', 'default', { addresses: ['10.244.23.5'], ...forPod('squatter') }));
       await cluster.wait('ips.subnetes.io/squatter', 'condition=Accepted', 60);
       const squatter = await cluster.runPod('squatter', { node: 'n1' });
@@ -311,7 +312,7 @@ describe('the hybrid overlay', function () {
       });
     });
 
-    it('connects an endpoint without a Node', async () => {
+    extendedIt('connects an endpoint without a Node', async () => {
       const [mac, cidr] = ['02:15:5d:00:00:25', '10.244.25.0/24'];
       const vtep = await ForeignNode.start(cluster.bed, { name: 'vtep', host: 25, podCidr: cidr, labels: false });
       const { items } = await get<{ items: readonly NodeNetwork[] }>(`${ours}/nodenetworks`);
@@ -328,7 +329,7 @@ describe('the hybrid overlay', function () {
       await assertSeenAs(host.from, pods.a, v4(host));
     });
 
-    it('is followed by subnetes trace, why and status', async () => {
+    extendedIt('is followed by subnetes trace, why and status', async () => {
       const said = async (...args: readonly string[]) => (await runSubnetes(cluster.bed.kube.kubeconfig, args)).stdout;
       assert.match(
         await said('trace', 'a', 'x', '8080'),
@@ -339,7 +340,7 @@ describe('the hybrid overlay', function () {
       assert.match(await said('status'), /hybrid overlay: 2 of 2 foreign nodes and endpoints are connected/);
     });
 
-    it('refuses VXLAN tunnels on a node, and names a device that is in the way', async () => {
+    extendedIt('refuses VXLAN tunnels on a node, and names a device that is in the way', async () => {
       const n2 = `${ours}/nodenetworks/n2`;
       const says = (reason: string) =>
         eventually(`n2 says ${reason}`, 60, async () =>

@@ -12,6 +12,7 @@ import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { serveIdle, wakeClients } from '../support/packets/idle-connections.ts';
 import { eventually, fetchTcp, serveTcp } from '../support/packets/traffic.ts';
 import { VirtualMachine } from '../support/packets/virtual-machine.ts';
+import { variants } from '../support/run/extended.ts';
 
 const namespace = 'bindings';
 const ports = { echo: 7007, web: 8080, ipv4: 7004, ipv6: 7006 };
@@ -80,7 +81,7 @@ describe('a live migration before KubeVirt has reported it', function () {
     }
   });
 
-  for (const family of ['ipv4', 'ipv6'] as const)
+  for (const family of variants(['ipv4', 'ipv6'] as const))
     it(`with passt, keeps an ${family} connection whose peer sends while neither pod has its socket`, async () => {
       const { manifest } = cluster.bed;
       const port = ports[family];

@@ -12,6 +12,7 @@ import { connectIdle, serveIdle, wakeClients } from '../support/packets/idle-con
 import { BURST, countBursts, limitAndMirror } from '../support/packets/limited-burst.ts';
 import { eventually, fetchTcp, type Runner, serveTcp } from '../support/packets/traffic.ts';
 import { VirtualMachine } from '../support/packets/virtual-machine.ts';
+import { variants } from '../support/run/extended.ts';
 
 const mac = '0a:00:00:00:00:51';
 const ports = { probed: 8080, open: 8081, echo: 7007, idle: 7009 };
@@ -41,10 +42,10 @@ describe('a live migration', function () {
       ),
     );
 
-  for (const { namespace, vpcName, net } of [
+  for (const { namespace, vpcName, net } of variants([
     { namespace: 'moving-private', vpcName: 'moving', net: 81 },
     { namespace: 'moving-attached', vpcName: 'default', net: 82 },
-  ])
+  ]))
     describe(`in Vpc ${vpcName}, under a policy`, () => {
       const addresses = [`10.${net}.0.50`, `fd00:${net}::50`];
       const talks: Conversation[] = [];

@@ -10,6 +10,7 @@ import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { mirrorSession } from '../support/expect/objects.ts';
 import { assertWentOn, Flood } from '../support/packets/flood.ts';
 import { assertReaches, Capture, eventually, ping } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 type Name = 'web1' | 'web2' | 'far' | 'sink' | 'sink2' | 'other' | 'foreign';
 
@@ -210,7 +211,7 @@ describe('a MirrorSession', function () {
     assert.equal(frames(seen.rival), 3, seen.rival!.lines.join('\n'));
   });
 
-  it('sends copies to a collector by GRE, with its key, and by ERSPAN', async () => {
+  extendedIt('sends copies to a collector by GRE, with its key, and by ERSPAN', async () => {
     const { web1, far, foreign, other } = pods;
     const collector = cluster.bed.external.underlayHost;
     const [remote = ''] = collector.addresses.map((address) => address.split('/')[0]!);
@@ -272,7 +273,7 @@ describe('a MirrorSession', function () {
     await assertAnswered(sink, other, { count: 20 });
   });
 
-  it('follows label changes of pods and changes of its direction, also for existing flows', async () => {
+  extendedIt('follows label changes of pods and changes of its direction, also for existing flows', async () => {
     const { web1, web2, sink } = pods;
     await cluster.apply(mirrorSession('look', 'team', 'web', { nodeInterface: {} }));
     await wait('look');
@@ -297,7 +298,7 @@ describe('a MirrorSession', function () {
     assert.equal(await show('.status.nodes', 'look'), '["n2"]');
   });
 
-  it('waits for its pods and for the pod that receives copies, and for a new pod of that name', async () => {
+  extendedIt('waits for its pods and for the pod that receives copies, and for a new pod of that name', async () => {
     const { other } = pods;
     await cluster.apply(
       mirrorSession('early', 'team', 'late', { nodeInterface: {} }),
@@ -360,7 +361,7 @@ describe('a MirrorSession', function () {
     await cluster.kubectl('label', 'namespace', 'team', 'may-');
   });
 
-  it('expires, releases its interface, and resumes when its time is extended', async () => {
+  extendedIt('expires, releases its interface, and resumes when its time is extended', async () => {
     await cluster.apply(mirrorSession('brief', 'team', 'web', { nodeInterface: {} }, { expiresAfterSeconds: 10 }));
     await reason('brief', 'Mirroring');
     const [startedAt, expiresAt] = [await show('.status.startedAt', 'brief'), await show('.status.expiresAt', 'brief')];
@@ -378,7 +379,7 @@ describe('a MirrorSession', function () {
     assert.equal(await show('.status.startedAt', 'brief'), startedAt);
   });
 
-  it('is refused an interface of another session, and leaves interfaces of other programs alone', async () => {
+  extendedIt('is refused an interface of another session, and leaves interfaces of other programs alone', async () => {
     const node = cluster.bed.node('n1');
     await node.vsctl('add-port', 'br-int', 'mirror8', '--', 'set', 'Interface', 'mirror8', 'type=internal');
     await run('ip', ['-n', node.netns, 'link', 'add', 'mirror9', 'type', 'veth', 'peer', 'name', 'mirror9-peer']);
@@ -401,7 +402,7 @@ describe('a MirrorSession', function () {
     await Promise.all([reason('second', 'Mirroring', 'rival'), reason('port', 'Mirroring')]);
   });
 
-  it('survives kill -9 of the agent, of ovs-vswitchd, and of the controller', async () => {
+  extendedIt('survives kill -9 of the agent, of ovs-vswitchd, and of the controller', async () => {
     const { web1, other, sink } = pods;
     await cluster.apply(
       mirrorSession('look', 'team', 'web', { nodeInterface: {} }),
@@ -430,7 +431,7 @@ describe('a MirrorSession', function () {
     await Promise.all([reason('look', 'Mirroring'), reason('near', 'Mirroring')]);
   });
 
-  it('reports which session is left out when a node needs more mirrors than Open vSwitch allows', async () => {
+  extendedIt('reports which session is left out when a node needs more mirrors than Open vSwitch allows', async () => {
     const node = cluster.bed.node('n1');
     const port = ['add-port', 'br-int', 'taken', '--', 'set', 'Interface', 'taken', 'type=internal'];
     const output = ['--', '--id=@p', 'get', 'port', 'taken'];

@@ -14,10 +14,11 @@ import { clusterPolicies, policies } from '../support/expect/random-policies.ts'
 import { inspect, wrongTraces } from '../support/expect/traces.ts';
 import { TruthTable, tableNamespaces } from '../support/expect/truth-table.ts';
 import { assertReaches, eventually, fetchTcp, ping } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const seed = Number(process.env.SEED ?? 20_261_128);
 
-/** "make test-all" tries all worlds, and "make test" the first two of each sort. */
+/** "make test-all" tries all worlds, and "make test" the first of each sort. */
 const allWorlds = process.env.WORLDS === 'all';
 
 /** ACLs have tiers from OVN 23.06 on. */
@@ -66,7 +67,7 @@ describe('truth tables of policies', function () {
     );
   });
 
-  const worlds = allWorlds ? 6 : 2;
+  const worlds = allWorlds ? 6 : 1;
   for (let world = 0; world < worlds; world++) {
     it(`world ${world} of seed ${seed}`, async () => {
       const [list] = fc.sample(policies(table.addresses, { minLength: 2, maxLength: 6 }), {
@@ -100,7 +101,7 @@ describe('truth tables of policies', function () {
       await enforce(list);
     };
 
-    const mixed = allWorlds ? 4 : 2;
+    const mixed = allWorlds ? 4 : 1;
     for (let world = 0; world < mixed; world++) {
       const title = `world ${world} of both, of seed ${seed}${hasTiers ? '' : ', where OVN has no tiers: as if there were none'}`;
       it(title, async () => {
@@ -218,7 +219,7 @@ describe('truth tables of policies', function () {
       return undefined;
     });
 
-    it('have a CRD that accepts only what the upstream API accepts', async () => {
+    extendedIt('have a CRD that accepts only what the upstream API accepts', async () => {
       const refused = async (spec: object, why: RegExp): Promise<void> => {
         const ends = cluster.apply(clusterNetworkPolicy('wrong', { ...admin(1, {}), ...spec } as ClusterSpec));
         await assert.rejects(ends, why);
@@ -233,7 +234,7 @@ describe('truth tables of policies', function () {
       await refused({ egress: [deny('to', { networks: ['10.0.0.0'] })] }, /Invalid CIDR/);
     });
 
-    it('allow everything after their CRD is deleted', async () => {
+    extendedIt('allow everything after their CRD is deleted', async () => {
       await enforce([]);
       await cluster.kubectl('delete', 'crd', clusterNetworkPolicyCrdName);
       assert.deepEqual(await table.disagreements([]), []);

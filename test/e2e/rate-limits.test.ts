@@ -7,6 +7,7 @@ import { namespaceNamed, subnet } from '../support/expect/objects.ts';
 import { namespace, policy, rows, says, slow } from '../support/expect/qos.ts';
 import { atLeast, near } from '../support/packets/rates.ts';
 import { assertReaches, Capture, eventually, type IperfOptions, iperf } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 describe('limits', function () {
   this.timeout(240_000);
@@ -65,14 +66,14 @@ describe('limits', function () {
     assert.equal(unmarked.count(free.ipv4 ?? ''), 0, 'nor marks');
   });
 
-  it('apply to IPv6', async () => {
+  extendedIt('apply to IPv6', async () => {
     const [slow1, , , peer1] = pods;
     await assertReaches(slow1.from, peer1.ipv6 ?? '');
     const to = { netns: peer1.netns, address: peer1.ipv6 ?? '' };
     await near(() => iperf({ from: slow1.netns, to, seconds: 6 }), 10, 'slow1 sends over IPv6');
   });
 
-  it('lose to another policy of the same priority, and the status says so', async () => {
+  extendedIt('lose to another policy of the same priority, and the status says so', async () => {
     const [slow1, , , peer1] = pods;
     await cluster.apply(policy('slower', { ...slow, egress: { rate: '2M' } }));
     await says(cluster, 'slower', 'Ready', 'True Shadowed');

@@ -12,6 +12,7 @@ import { endpointSlices, namespaceNamed, service, subnet } from '../support/expe
 import { tcp, untilBlocked } from '../support/packets/blocked.ts';
 import { eventually } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const clients = [outside.ipv4, outside.ipv6];
 const { red, blue } = addresses;
@@ -76,7 +77,7 @@ describe('routed Gateways', function () {
       await untilBlocked('the pod', 20, tcp(plain.from, address, 8081), tcp(cluster.fromNode('n1'), address, 8081));
   });
 
-  it('use learnt routes', async () => {
+  extendedIt('use learnt routes', async () => {
     const far = ['10.50.0.1', 'fd50::1'];
     for (const address of far) await scene.client('ip', ['address', 'add', address, 'dev', 'lo']);
     await scene.configureRouter({}, ['10.50.0.0/24', 'fd50::/64']);
@@ -90,29 +91,32 @@ describe('routed Gateways', function () {
     }
   });
 
-  it('serve Services of an attached Vpc, which see their clients, on further Subnets of one family each', async () => {
-    const pool = { apiVersion: 'subnetes.io/v1alpha1', kind: 'LoadBalancerIPPool', metadata: { name: 'four' } };
-    await cluster.apply(
-      routedSubnet('four', ['203.0.113.0/24']),
-      routedSubnet('six', ['fd03::/64']),
-      routedGateway('four', 'default', { subnet: 'four', addresses: ['203.0.113.10'] }, ['n1']),
-      routedGateway('six', 'blue', { subnet: 'six', addresses: ['fd03::10'] }, ['n3']),
-      { ...pool, spec: { subnet: 'four' } },
-      service('web', 't', [{ port: 80 }], { type: 'LoadBalancer', loadBalancerIP: '203.0.113.80' }),
-      ...endpointSlices('web', 't', [{ port: 8080 }], scene.pods.slice(2)),
-      bgpPeer('fabric', { announce: [{ subnet: 'outside' }, { loadBalancerIPPool: 'four' }, { subnet: 'six' }] }),
-    );
-    await scene.hears(['203.0.113.80/32'], ['n1']);
-    await reaches(scene.client, '203.0.113.80', 80, outside.ipv4);
-    await eventually(
-      'the Gateway without IPv4 answers its node',
-      30,
-      async () => lastLines(cluster.agents.get('n3')!, 1, /^(?=.*Gateway answers).*"six"/).length > 0,
-    );
-    await scene.hears(['fd03::10/128'], ['n3']);
-  });
+  extendedIt(
+    'serve Services of an attached Vpc, which see their clients, on further Subnets of one family each',
+    async () => {
+      const pool = { apiVersion: 'subnetes.io/v1alpha1', kind: 'LoadBalancerIPPool', metadata: { name: 'four' } };
+      await cluster.apply(
+        routedSubnet('four', ['203.0.113.0/24']),
+        routedSubnet('six', ['fd03::/64']),
+        routedGateway('four', 'default', { subnet: 'four', addresses: ['203.0.113.10'] }, ['n1']),
+        routedGateway('six', 'blue', { subnet: 'six', addresses: ['fd03::10'] }, ['n3']),
+        { ...pool, spec: { subnet: 'four' } },
+        service('web', 't', [{ port: 80 }], { type: 'LoadBalancer', loadBalancerIP: '203.0.113.80' }),
+        ...endpointSlices('web', 't', [{ port: 8080 }], scene.pods.slice(2)),
+        bgpPeer('fabric', { announce: [{ subnet: 'outside' }, { loadBalancerIPPool: 'four' }, { subnet: 'six' }] }),
+      );
+      await scene.hears(['203.0.113.80/32'], ['n1']);
+      await reaches(scene.client, '203.0.113.80', 80, outside.ipv4);
+      await eventually(
+        'the Gateway without IPv4 answers its node',
+        30,
+        async () => lastLines(cluster.agents.get('n3')!, 1, /^(?=.*Gateway answers).*"six"/).length > 0,
+      );
+      await scene.hears(['fd03::10/128'], ['n3']);
+    },
+  );
 
-  it('lead to Subnets without source NAT, of private and of attached Vpcs', async () => {
+  extendedIt('lead to Subnets without source NAT, of private and of attached Vpcs', async () => {
     await patch('vsub/red', { egress: { snat: 'Disabled' } });
     const egress = { mode: 'Centralized', gateways: ['four'], snat: 'Disabled' };
     await cluster.apply(subnet('open', 'default', open, { ...namespaceNamed('t'), egress }));
@@ -127,7 +131,7 @@ describe('routed Gateways', function () {
     }
   });
 
-  it("announce a Distributed floating address from its pod's node", async () => {
+  extendedIt("announce a Distributed floating address from its pod's node", async () => {
     await patch('vgw/blue', { floatingAddresses: 'Distributed' });
     await scene.hears(blue.floating.map(only), ['n3']);
     for (const [index, address] of blue.floating.entries()) await reaches(scene.client, address, 8080, clients[index]);
@@ -135,7 +139,7 @@ describe('routed Gateways', function () {
     await isOn('blue', 'n2');
   });
 
-  it('leave a node that has no session, and reach each other on one node', async () => {
+  extendedIt('leave a node that has no session, and reach each other on one node', async () => {
     const sessions = cluster.bed.nodes.slice(1).flatMap(({ name, address }) => [
       { name: `${name}_4`, address: address.ipv4 },
       { name: `${name}_6`, address: address.ipv6 },
@@ -148,7 +152,7 @@ describe('routed Gateways', function () {
     await isOn('red', 'n1');
   });
 
-  it('leave nothing on the nodes when they are deleted', async () => {
+  extendedIt('leave nothing on the nodes when they are deleted', async () => {
     await cluster.kubectl('delete', 'pods,services,ips.subnetes.io', '-n', 't', '--all', '--wait=false');
     for (const name of ['red', 'blue'])
       await cluster.kubectl('delete', 'pods,ips.subnetes.io', '-n', name, '--all', '--wait=false');

@@ -16,6 +16,7 @@ import {
   serveUdp,
 } from '../support/packets/traffic.ts';
 import { UdpClient } from '../support/packets/udp-client.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const http = { name: 'http', protocol: 'TCP', port: 80 };
 const served = { name: 'http', protocol: 'TCP', port: 8080 };
@@ -201,7 +202,7 @@ describe('Services', function () {
     }
   });
 
-  it('follow topology hints, and use all endpoints where no hint matches', async () => {
+  extendedIt('follow topology hints, and use all endpoints where no hint matches', async () => {
     const { a, b, c, d } = pods;
     await cluster.kubectl('label', 'node', 'n1', 'topology.kubernetes.io/zone=west');
     await cluster.kubectl('label', 'node', 'n2', 'topology.kubernetes.io/zone=east');
@@ -244,7 +245,7 @@ describe('Services', function () {
     await become([...west, ...east], 'a', 'b');
   });
 
-  it('carry UDP, and move a client that keeps its source port when its endpoint is gone', async () => {
+  extendedIt('carry UDP, and move a client that keeps its source port when its endpoint is gone', async () => {
     const { a, b, c } = pods;
     await Promise.all([a, b].map((pod) => serveUdp(cluster.bed.manifest, pod.netns, 5353, pod.name)));
     const port = { name: 'dns', protocol: 'UDP', port: 53 };

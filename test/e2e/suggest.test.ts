@@ -16,6 +16,7 @@ import { endpointSlices, service } from '../support/expect/objects.ts';
 import { inForce, networkPolicy } from '../support/expect/policies.ts';
 import { type Probe, Prober } from '../support/packets/prober.ts';
 import { eventually } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 /** Namespace, workload and node of each pod. */
 const places = {
@@ -153,7 +154,7 @@ describe('policies from observed traffic', function () {
     await returnCluster();
   });
 
-  it('are tried without applying them: plan names what a policy would cut', async () => {
+  extendedIt('are tried without applying them: plan names what a policy would cut', async () => {
     const file = join(folder, 'closed.json');
     const closed = networkPolicy('shop', 'closed', { podSelector: { matchLabels: { app: 'db' } } });
     await writeFile(file, JSON.stringify(closed));
@@ -214,7 +215,7 @@ describe('policies from observed traffic', function () {
     await eventually('the application works', 60, async () => (await useApplication()).flat().every(Boolean));
   });
 
-  it("appear on a tenant's map, at the connections that they decide", async () => {
+  extendedIt("appear on a tenant's map, at the connections that they decide", async () => {
     await cluster.apply(networkPolicy('shop', 'closed', { podSelector: { matchLabels: { app: 'idle' } } }));
     const args = ['topology', '--watch', '-n', 'shop'];
     const { code, stderr } = await during(tenant, args, /http:\S+\/(?=#view=traffic)/, (url) =>

@@ -5,6 +5,7 @@ import { run } from '../../tools/command.ts';
 import type { Cluster } from '../support/bed/cluster.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { eventually } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const nodes = ['n1', 'n2'];
 const probing = { args: ['--probe-interval', '1'] };
@@ -50,7 +51,7 @@ describe('probes between nodes', function () {
     await returnCluster();
   });
 
-  it('are answered by a node whose agent does not run', async () => {
+  extendedIt('are answered by a node whose agent does not run', async () => {
     await eventually('n2 answers', 60, async () => (await metric('subnetes_tunnel_peers loses="nothing"')) === 1);
     await cluster.agents.get('n2')?.kill();
     const answered = () => metric('subnetes_tunnel_probes_total size="full",result="answered"');
@@ -73,7 +74,7 @@ describe('probes between nodes', function () {
     await bothReport('Ready', /^/);
   });
 
-  it('find a link on the path that drops large packets', async () => {
+  extendedIt('find a link on the path that drops large packets', async () => {
     // A small MTU of the link itself would also stall the node's connection to the API server.
     await dropTunnelPackets('meta length > 1400');
     await bothReport('TunnelsBroken', /Small packets reach node n[12], and those of 1442 bytes do not/);

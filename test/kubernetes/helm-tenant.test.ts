@@ -7,6 +7,7 @@ import { patient } from '../../tools/patience.ts';
 import type { Cluster } from '../support/bed/cluster.ts';
 import { borrowCluster } from '../support/bed/shared-real-cluster.ts';
 import { eventually, fetchHttp } from '../support/packets/traffic.ts';
+import { extendedIt } from '../support/run/extended.ts';
 
 const chart = fileURLToPath(new URL('../../examples/tenant-chart', import.meta.url));
 
@@ -57,7 +58,7 @@ describe('a tenant that Helm installs', function () {
     assert.deepEqual(await list(namespace, 'ips'), []);
   }
 
-  it('ends with every pod in its Vpc, although the namespace has no label', async () => {
+  extendedIt('ends with every pod in its Vpc, although the namespace has no label', async () => {
     await helm('plain', 'install', 'tenant', chart, '--create-namespace');
     await assertAllInVpc('plain', POD_COUNT);
     const evicted = await list('plain', 'events', '--field-selector=reason=MisplacedPodEvicted');

@@ -6,6 +6,7 @@ import { type KindName, kindNames } from '../../../src/api/generated/kinds.ts';
 import { violations } from '../../../src/api/validate.ts';
 import { type JsonSchema, loadKindSchemas } from '../../../src/generate/json-schema.ts';
 import { apiServer, create, type Manner, objectOf } from '../../support/api/server.ts';
+import { extendedIt } from '../../support/run/extended.ts';
 
 /** Slips by format, each refused in our words. */
 const slips: Readonly<Record<string, readonly string[]>> = {
@@ -553,7 +554,7 @@ describe('input as people type it', function () {
       }
     });
 
-    it(`says what to write instead in every field of ${kind}`, async () => {
+    extendedIt(`says what to write instead in every field of ${kind}`, async () => {
       const { spec } = (await loaded).find((each) => each.kind === kind)!;
       const tried = new Set<string>();
       for (const example of complete[kind]) {

@@ -65,10 +65,10 @@ const linkPort = 'peering/across/link/tunnels';
 const foreignAddress = '10.244.21.5';
 const nodeMac = '0a:00:00:00:00:01';
 
-/** PAIRS=all tries every pair, and PAIRS=regexp those whose "first and second" matches. Otherwise SEED chooses every eighth. */
+/** PAIRS=all tries every pair, and PAIRS=regexp those whose "first and second" matches. Otherwise SEED chooses every sixteenth. */
 const which = process.env.PAIRS;
 const chosenPairs = pairs.filter((pair, index) =>
-  which === undefined ? index % 8 === seed % 8 : which === 'all' || new RegExp(which).test(pair.join(' and ')),
+  which === undefined ? index % 16 === seed % 16 : which === 'all' || new RegExp(which).test(pair.join(' and ')),
 );
 
 /** No feature, each one, and the chosen pairs. */

@@ -5,10 +5,11 @@ import { mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parse, parseAllDocuments } from 'yaml';
+import { parse } from 'yaml';
 import packageFile from '../../../package.json' with { type: 'json' };
 import { CommandError, run } from '../../../tools/command.ts';
 import { krewManifest, writePlugin } from '../../../tools/release/archives.ts';
+import { manifestsIn } from '../../support/manifests/documents.ts';
 
 const repository = fileURLToPath(new URL('../../../', import.meta.url));
 
@@ -134,7 +135,7 @@ describe('the npm package', function () {
       await symlink(manifest.spec.platforms[0].bin, join(folder, 'kubectl-subnetes'));
       const env = { HOME: folder, KUBECONFIG: '' };
       const { stdout } = await run(join(folder, 'kubectl-subnetes'), ['install', '--dry-run'], { env });
-      assert.ok(parseAllDocuments(stdout).length > 25);
+      assert.ok(manifestsIn(stdout).length > 25);
     } finally {
       await rm(folder, { recursive: true });
     }
@@ -146,7 +147,7 @@ describe('the npm package', function () {
         cwd: project,
         env: { HOME: project, KUBECONFIG: '' },
       });
-      assert.ok(parseAllDocuments(stdout).length > 25);
+      assert.ok(manifestsIn(stdout).length > 25);
     }
     const { stdout } = await run(join(project, 'node_modules/.bin/kubectl_complete-subnetes'), ['inst']);
     assert.match(stdout, /^install\t/);

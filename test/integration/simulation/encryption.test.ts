@@ -132,7 +132,7 @@ function play(faults: fc.Arbitrary<readonly Step[]>, forbidden: (cluster: Cluste
     }),
   );
   const replay = process.env.REPLAY === undefined ? {} : { path: process.env.REPLAY };
-  const numRuns = Math.ceil(Number(process.env.SIMULATIONS ?? 20) / 10);
+  const numRuns = Math.ceil(Number(process.env.SIMULATIONS ?? 10) / 10);
   return fc.assert(property, { seed: Number(process.env.SEED ?? 1), numRuns, endOnFailure: true, ...replay });
 }
 

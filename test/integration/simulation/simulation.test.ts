@@ -32,7 +32,7 @@ async function play(seed: number, script: readonly Step[]): Promise<Cluster> {
 }
 
 /** Scripts in all, and in one test: the test runner wants to see progress. */
-const runs = Number(process.env.SIMULATIONS ?? 20);
+const runs = Number(process.env.SIMULATIONS ?? 5);
 const atOnce = 50;
 const seed = Number(process.env.SEED ?? 1);
 

@@ -10,7 +10,7 @@ import committed from './times.json' with { type: 'json' };
 const fileOf = (full: boolean): string => cachePath(`test${full ? '-all' : ''}-times.json`);
 
 const crossings = 'test/e2e/extended/crossings.test.ts';
-const damage = 'test/integration/operator/agent/kernel/alone/damage.test.ts';
+const damage = 'test/integration/extended/operator/agent/kernel/alone/damage.test.ts';
 const simulation = 'test/integration/simulation/simulation.test.ts';
 
 /** Seconds by the path of a test file. */
@@ -22,7 +22,7 @@ export function recordedTimes(full: boolean): Times {
   const defaults = full
     ? {
         ...committed,
-        [simulation]: 10 * committed[simulation],
+        [simulation]: 30 * committed[simulation],
         [crossings]: 10 * committed[crossings],
         [damage]: 5 * committed[damage],
       }

@@ -10,6 +10,7 @@ import { complete, idOf, ownKind } from '../../../src/manifests/complete.ts';
 import { serviceLinkName } from '../../../src/model/port-names.ts';
 import { nodeLinks } from '../../../src/node/node-links/node-links.ts';
 import { nodeLinkNumber } from '../../../src/topology/claims/node-link-numbers.ts';
+import { extendedIt } from '../../support/run/extended.ts';
 import { campus, History, sketch } from '../../support/topology/history.ts';
 import { type Claim, edge, floating, type Group, groups, pods } from './claim-groups.ts';
 
@@ -106,7 +107,7 @@ describe('the incumbent wins', () => {
           ]);
     });
 
-    it(`${what}: one holder, whatever is created, edited and deleted`, () => {
+    extendedIt(`${what}: one holder, whatever is created, edited and deleted`, () => {
       const step = fc.uniqueArray(fc.tuple(fc.constantFrom(...Object.values(group.claims)), fc.boolean()), {
         minLength: 1,
         maxLength: 3,

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { parseAllDocuments } from 'yaml';
 import { ApiServer } from '../../../support/bed/api-server.ts';
 import { distribution } from '../../../support/bed/distribution.ts';
+import { manifestsIn } from '../../../support/manifests/documents.ts';
 
 const main = () => distribution('cli/subnetes.js');
 const database = ['--northbound', 'ssl:10.0.0.1:6641', '--southbound', 'ssl:10.0.0.1:6642'];
@@ -43,11 +43,7 @@ describe('subnetes', function () {
       );
     });
 
-  const names = (yaml: string) =>
-    parseAllDocuments(yaml).map((document) => {
-      const { kind, metadata } = document.toJSON() as { kind: string; metadata: { name: string } };
-      return `${kind}/${metadata.name}`;
-    });
+  const names = (yaml: string) => manifestsIn(yaml).map(({ kind, metadata }) => `${kind}/${metadata.name}`);
 
   it('says what is wrong with a command line, and ends with 2', async () => {
     for (const [args, sentence] of [

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Program } from '../../../support/bed/program.ts';
 import { addressesOf, ControllerBed, keyOf } from '../../../support/operator/controller/controller-bed.ts';
+import { extendedIt } from '../../../support/run/extended.ts';
 
 describe('leadership of the controller', function () {
   this.timeout(120_000);
@@ -107,7 +108,7 @@ describe('leadership of the controller', function () {
     await bed.gone('ips', keyOf(given));
   });
 
-  it('passes to the standby when the leader is killed, and goes on where it stopped', async () => {
+  extendedIt('passes to the standby when the leader is killed, and goes on where it stopped', async () => {
     const leader = bed.controller;
     const standby = await bed.startController({ name: 'third' });
     const [before] = epochs();

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import type { AuditRecord } from '../../../support/bed/bed-kubernetes.ts';
 import type { KubeObject } from '../../../support/bed/kube-api.ts';
 import { ControllerBed, object, ownedTables, ownerOf } from '../../../support/operator/controller/controller-bed.ts';
+import { variants } from '../../../support/run/extended.ts';
 
 /** The external network of the tests: 192.0.2.100 to .254 and fd02::/64. */
 const external = (name: string, spec: Readonly<Record<string, unknown>> = {}): object =>
@@ -249,7 +250,7 @@ describe('Gateways', function () {
     await bed.bed.kubectl('delete', 'subnets.subnetes.io', 'web');
   });
 
-  for (const order of [
+  for (const order of variants([
     [
       'vpc/a',
       'providernetworks.subnetes.io/physnet',
@@ -271,7 +272,7 @@ describe('Gateways', function () {
       'subnets.subnetes.io/web',
       'providernetworks.subnetes.io/physnet',
     ],
-  ])
+  ]))
     it(`go without a trace, deleted in the order ${order.map((each) => each.split('/')[1]).join(', ')}`, async () => {
       await bed.apply(
         gateway('out', ['192.0.2.120', '192.0.2.121']),

@@ -12,6 +12,7 @@ import {
   portOf,
   servedSubnet,
 } from '../../../support/operator/controller/controller-bed.ts';
+import { variants } from '../../../support/run/extended.ts';
 
 describe('release', function () {
   this.timeout(90_000);
@@ -259,7 +260,7 @@ describe('release', function () {
       ['pods', 'ips', 'subnets', 'vpc'],
       ['subnets', 'pods', 'vpc', 'ips'],
     ];
-    for (const order of orders) {
+    for (const order of variants(orders)) {
       it(`in the order ${order.join(', ')}`, async () => {
         const name = await world();
         assert.ok(rowsOf(name).length >= 10, rowsOf(name).join('\n'));

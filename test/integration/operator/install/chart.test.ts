@@ -5,7 +5,7 @@ import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseAllDocuments, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { settingsOfFile } from '../../../../operator/cli/install/values.ts';
 import { installation, type Manifest, toYaml } from '../../../../operator/install/install.ts';
 import packageFile from '../../../../package.json' with { type: 'json' };
@@ -14,6 +14,7 @@ import { run } from '../../../../tools/command.ts';
 import { GoBuildError } from '../../../../tools/go-build.ts';
 import { helmBinary } from '../../../../tools/helm/build.ts';
 import { ApiServer } from '../../../support/bed/api-server.ts';
+import { manifestsIn } from '../../../support/manifests/documents.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const chart = join(root, 'charts/subnetes');
@@ -128,9 +129,7 @@ describe('the Helm chart', function () {
   }))
     it(`gives the same objects as the command with ${name}`, async () => {
       const file = await valuesFile(values);
-      const rendered = parseAllDocuments(await helm('template', 'subnetes', chart, '--values', file))
-        .map((document) => document.toJSON() as Manifest | null)
-        .filter((manifest) => manifest !== null);
+      const rendered = manifestsIn(await helm('template', 'subnetes', chart, '--values', file));
       const schemas = await loadKindSchemas(new URL('../../../../crds/schemas/', import.meta.url));
       const settings = await settingsOfFile(file);
       // The command would read the nodes' taints. Without a cluster, the chart lets the values of 0.2.0 tolerate all of them.

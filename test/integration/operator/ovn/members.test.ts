@@ -7,6 +7,7 @@ import { both, type Database, databases, isSettled } from '../../../../operator/
 import { unfilledKey } from '../../../../src/northbound/unfilled.ts';
 import { run } from '../../../../tools/command.ts';
 import { eventually } from '../../../support/packets/traffic.ts';
+import { extendedIt } from '../../../support/run/extended.ts';
 import { MemberBed, type MemberNode } from './member-bed.ts';
 
 describe('the members of the bundled databases', function () {
@@ -124,7 +125,7 @@ describe('the members of the bundled databases', function () {
     assert.equal(await datapaths(n3), datapath);
   });
 
-  it('replace the server of a leader that has lost its disk', async () => {
+  extendedIt('replace the server of a leader that has lost its disk', async () => {
     const server = () => bed.api.record.plans?.southbound.seats[0]?.server;
     const lost = server();
     await n1.wipe();
@@ -134,26 +135,29 @@ describe('the members of the bundled databases', function () {
     assert.deepEqual(clusters(), first);
   });
 
-  it('rebuild both from the last copy when two disks are lost, and keep readers away until they are filled', async () => {
-    const index = await logEnd(n3);
-    await Promise.all([n1.wipe(), n2.wipe()]);
-    await Promise.all([n1.start(), n2.start()]);
-    await eventually('three members wait for the controller', 90, async () => {
-      const { plans, summaries } = bed.api.record;
-      return databases.every((database) => plans?.[database].isFilling && summaries?.[database].members.length === 3);
-    });
-    for (const node of bed.nodes) {
-      assert.equal(await listensForRelay(node), false);
-      await assert.rejects(node.exec('ovn-appctl', '-t', '/run/ovn/ovn-northd.ctl', 'status'));
-    }
-    await nbctl(n1, 'remove', 'NB_Global', '.', 'external_ids', unfilledKey);
-    await membersAre(n1, n2, n3);
-    for (const node of bed.nodes) await eventually('the port is open', 20, () => listensForRelay(node));
-    assert.notDeepEqual(clusters(), first);
-    assert.equal(await datapaths(n1), datapath);
-    // Else ovn-controller would take the new cluster for a stale member of the old one.
-    assert.ok((await logEnd(n3)) > index + 1e9);
-  });
+  extendedIt(
+    'rebuild both from the last copy when two disks are lost, and keep readers away until they are filled',
+    async () => {
+      const index = await logEnd(n3);
+      await Promise.all([n1.wipe(), n2.wipe()]);
+      await Promise.all([n1.start(), n2.start()]);
+      await eventually('three members wait for the controller', 90, async () => {
+        const { plans, summaries } = bed.api.record;
+        return databases.every((database) => plans?.[database].isFilling && summaries?.[database].members.length === 3);
+      });
+      for (const node of bed.nodes) {
+        assert.equal(await listensForRelay(node), false);
+        await assert.rejects(node.exec('ovn-appctl', '-t', '/run/ovn/ovn-northd.ctl', 'status'));
+      }
+      await nbctl(n1, 'remove', 'NB_Global', '.', 'external_ids', unfilledKey);
+      await membersAre(n1, n2, n3);
+      for (const node of bed.nodes) await eventually('the port is open', 20, () => listensForRelay(node));
+      assert.notDeepEqual(clusters(), first);
+      assert.equal(await datapaths(n1), datapath);
+      // Else ovn-controller would take the new cluster for a stale member of the old one.
+      assert.ok((await logEnd(n3)) > index + 1e9);
+    },
+  );
 
   it('go on translating when the southbound leader falls silent', async () => {
     const sbctl = (node: MemberNode, ...args: readonly string[]) =>
@@ -188,7 +192,7 @@ describe('the members of the bundled databases', function () {
     await membersAre(n1, n2, n3);
   });
 
-  it('shrink to one named node, which is not the leader, in the same clusters', async () => {
+  extendedIt('shrink to one named node, which is not the leader, in the same clusters', async () => {
     const before = clusters();
     const { summaries } = bed.api.record;
     const follower = bed.nodes.find(({ name }) =>

@@ -149,6 +149,14 @@ export class BusyNode extends TestNode {
     ]);
   }
 
+  /** Runs a script that damages an object, and resolves when the reconciler has restored the state `whole`. */
+  async repairs(damage: string, whole: readonly string[]): Promise<void> {
+    const before = (await this.inPlace(this.everything())).changes.length;
+    this.sh(damage);
+    await this.reported(`a change after ${damage}`, ({ changes }) => changes.length > before);
+    await this.becomes(whole, damage);
+  }
+
   /** Removes everything of the agent. */
   async clear(): Promise<void> {
     await this.ask({ do: 'remove all' });

@@ -88,6 +88,8 @@ const show = `
 
 /** The node, with a reconciler in it. */
 export class TestNode {
+  /** How long the reconciler may take for a change. */
+  seconds = 5;
   readonly #netns = makeNetns();
   readonly #prefix = `subnetes-${statSync(this.#netns.path).ino}-`;
   readonly #child: ChildProcess;
@@ -152,7 +154,7 @@ export class TestNode {
 
   /** Resolves when the status of the reconciler is as expected. */
   reported(what: string, isSo: (status: Status) => boolean): Promise<Status> {
-    return eventually(what, 5, async () => {
+    return eventually(what, this.seconds, async () => {
       const status = await this.ask({ do: 'report' });
       return isSo(status) ? status : undefined;
     });
@@ -176,9 +178,9 @@ export class TestNode {
     return this.inPlace(owners);
   }
 
-  /** Resolves when the node has this state. A reading starts many processes, so the last one begins after 5 s. */
+  /** Resolves when the node has this state. A reading starts many processes, so the last one begins after the deadline. */
   async becomes(expected: readonly string[], what: string): Promise<void> {
-    const deadline = performance.now() + patient(5_000);
+    const deadline = performance.now() + patient(this.seconds * 1000);
     while (performance.now() < deadline) {
       if (isDeepStrictEqual(this.state(), expected)) return;
       await delay(50);

@@ -1,9 +1,9 @@
 // Fixed addresses, and pods that can't get an address: what the user sees in the events of the pod, and the cure.
 import assert from 'node:assert/strict';
-import { Cluster } from '../support/bed/cluster.ts';
-import { forPod, ip, namespaceNamed, subnet, vpc } from '../support/expect/objects.ts';
-import { assertNoPodTraces, podTraces } from '../support/expect/residue.ts';
-import { assertReaches, eventually } from '../support/packets/traffic.ts';
+import { Cluster } from '../../support/bed/cluster.ts';
+import { forPod, ip, namespaceNamed, subnet, vpc } from '../../support/expect/objects.ts';
+import { assertNoPodTraces, podTraces } from '../../support/expect/residue.ts';
+import { assertReaches, eventually } from '../../support/packets/traffic.ts';
 
 describe('addresses of pods', function () {
   this.timeout(180_000);

@@ -1,16 +1,16 @@
 // The models of the simulation against the real servers: the same conversations have the same results.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { apiVersion, kinds, type Vpc } from '../../../src/api/index.ts';
-import { KubeClient, KubeError, type KubeObject, loadConnection } from '../../../src/kube/index.ts';
-import { type Operation, OvsdbClient, OvsdbTransactionError } from '../../../src/ovsdb/index.ts';
-import { apiServer } from '../../support/api/server.ts';
-import { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
-import { everythingDatabase, everythingSchema } from '../../support/ovsdb/schema-of-everything.ts';
-import { ApiServer } from '../../support/simulation/api-server.ts';
-import { Link, openSimulated, SimulatedHttp } from '../../support/simulation/network.ts';
-import { OvsdbServer } from '../../support/simulation/ovsdb-server.ts';
-import { Process, Time } from '../../support/simulation/time.ts';
+import { apiVersion, kinds, type Vpc } from '../../../../src/api/index.ts';
+import { KubeClient, KubeError, type KubeObject, loadConnection } from '../../../../src/kube/index.ts';
+import { type Operation, OvsdbClient, OvsdbTransactionError } from '../../../../src/ovsdb/index.ts';
+import { apiServer } from '../../../support/api/server.ts';
+import { OvsdbBed } from '../../../support/bed/ovsdb-server.ts';
+import { everythingDatabase, everythingSchema } from '../../../support/ovsdb/schema-of-everything.ts';
+import { ApiServer } from '../../../support/simulation/api-server.ts';
+import { Link, openSimulated, SimulatedHttp } from '../../../support/simulation/network.ts';
+import { OvsdbServer } from '../../../support/simulation/ovsdb-server.ts';
+import { Process, Time } from '../../../support/simulation/time.ts';
 
 /** What an answer says, without what is different in each run. */
 function told(answer: unknown): unknown {

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { readManifest } from '../../../src/manifests/documents.ts';
-import { brokenText, settings } from '../../support/fuzz/broken.ts';
-import { kubectlOver } from '../../support/manifests/kubectl.ts';
+import { readManifest } from '../../../../src/manifests/documents.ts';
+import { brokenText, settings } from '../../../support/fuzz/broken.ts';
+import { kubectlOver } from '../../../support/manifests/kubectl.ts';
 
 const head = 'apiVersion: example.org/v1\nkind: Thing\nmetadata: {name: NAME}\n';
 const json =

@@ -1,9 +1,5 @@
-// Whatever other programs do to an object of the agent, and wherever the agent is killed: the node has the same state again within 5 s.
-import assert from 'node:assert/strict';
-import fc from 'fast-check';
-import { type KernelObject, nameOf } from '../../../../../../src/kernel/objects.ts';
-import { seed } from '../../../../../support/fuzz/seed.ts';
-import { BusyNode } from '../../../../../support/operator/agent/kernel/busy-node.ts';
+// What other programs can do to the objects of a BusyNode: shell scripts, by the kind of object.
+import type { KernelObject } from '../../../../../src/kernel/objects.ts';
 
 /** A new kind of object does not compile without an entry. These have tests in firewall.test.ts or local-clients.test.ts, or need the kernel's datapath (test/kernel). */
 type Kind = Exclude<
@@ -18,7 +14,7 @@ type Kind = Exclude<
   | 'RouteMtu'
 >;
 
-const damages: Readonly<Record<Kind, readonly string[]>> = {
+export const damages: Readonly<Record<Kind, readonly string[]>> = {
   Netns: ['ip netns delete $RED', 'umount -l /run/netns/$CHECKS'],
   Veth: ['ip link delete vpcport1', 'ip link delete vpclink1', 'ip link delete $OUTER', 'ip link delete $ASKER'],
   Table: [
@@ -122,77 +118,3 @@ const damages: Readonly<Record<Kind, readonly string[]>> = {
   ],
   ZoneLimits: ['vswitchd dpctl/ct-del-limits zone=5'],
 };
-
-describe("damage to a node's kernel", function () {
-  this.timeout(180_000);
-  let node: BusyNode;
-  let whole: readonly string[];
-
-  before(async () => {
-    node = await BusyNode.create();
-    await node.start(node.everything());
-    whole = node.state();
-  });
-  after(() => node?.remove());
-
-  it('begins with objects of every kind, which the next agent leaves as they are', async () => {
-    const objects = [...node.everything().values()].flat();
-    assert.deepEqual(new Set(objects.map(({ kind }) => kind)), new Set(Object.keys(damages)));
-    for (const pattern of [
-      /^qdisc tbf 5b4e: dev pod0 .*rate 20Mbit/,
-      /^qdisc tbf 5b4e: dev eth0 .*rate 10Mbit/,
-      /^10.9.0.0\/24 via 10.8.0.4 dev eth0 table 1000 mtu 1300/,
-      /^node: 198.19.0.0\/24 via 198.18.0.1 dev br-ext proto dhcp/,
-      /^priority=100,icmp6,in_port=7,icmp_type=134 actions=drop/,
-      /^priority=99,/,
-      /^zone=5,limit=100/,
-      /^node: wall .*ovn0/,
-    ])
-      assert.ok(
-        whole.some((line) => pattern.test(line)),
-        `${pattern} in\n${whole.join('\n')}`,
-      );
-    const tables = new Set(objects.filter(({ kind }) => kind === 'Table').map(nameOf));
-    assert.deepEqual(new Set((await node.start(node.everything())).changes), tables);
-    assert.deepEqual(node.state(), whole);
-  });
-
-  for (const [kind, scripts] of Object.entries(damages))
-    it(`is repaired within 5 s: ${kind}`, async () => {
-      for (const damage of scripts) {
-        const before = (await node.inPlace(node.everything())).changes.length;
-        node.sh(damage);
-        await node.reported(`a change after ${damage}`, ({ changes }) => changes.length > before);
-        await node.becomes(whole, damage);
-      }
-    });
-
-  it('is repaired in any combination, whether the agent runs meanwhile or not', async () => {
-    const some = fc.shuffledSubarray(Object.values(damages).flat(), { minLength: 2, maxLength: 10 });
-    const property = fc.asyncProperty(some, fc.boolean(), async (chosen, isDown) => {
-      if (isDown) await node.ask({ do: 'restart' });
-      // One damage can take away the object of the next.
-      node.sh(chosen.map((damage) => `(${damage}) || true`).join('\n'));
-      if (isDown) await node.want(node.everything());
-      await node.becomes(whole, chosen.join('; '));
-      await node.inPlace(node.everything());
-    });
-    await fc.assert(property, { numRuns: Number(process.env.RUNS ?? 10), endOnFailure: true });
-  });
-
-  // Each part kills the agent after every eighth command. KILLS=all runs all parts; otherwise SEED chooses one.
-  for (const first of process.env.KILLS === 'all' ? Array(8).keys() : [Math.abs(seed) % 8])
-    it(`is repaired after an agent was killed between any two commands (${first + 1} of 8)`, async () => {
-      for (let commands = first; ; commands += 8) {
-        await node.clear();
-        await node.ask({ do: 'restart', commands });
-        await node.want(node.everything());
-        const { isCut } = await node.reported('a pass has ended', ({ facts }) => facts.size > 0);
-        await node.start(node.everything());
-        await node.becomes(whole, `after ${commands} commands`);
-        if (isCut) continue;
-        assert.ok(commands > 70, `a whole pass has only ${commands} commands`);
-        return;
-      }
-    });
-});
