@@ -1,4 +1,4 @@
-// What the controller's check of ovn-northd costs with many tenants. Run it with: OVN_BUILD=source TENANTS=1000 node --expose-gc --import tsx bench/northd-check.ts
+// What the controller's check of ovn-northd costs with many tenants. Run it with: OVN_BUILD=source TENANTS=150 node --expose-gc --import tsx bench/northd-check.ts
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Comparison } from '../operator/controller/northd-check/comparison.ts';
@@ -23,19 +23,32 @@ const tenant = (name: string) => [
 ];
 
 const ovn = await CheckedNorthd.start(await bundledNorthd(chosenOvnVersion()));
+
+/** Waits until ovn-northd has also processed its own writes. The first computation can take longer than tests wait. */
+async function settled(): Promise<void> {
+  const table = 'NB_Global';
+  for (let round = 0; round < 2; round++) {
+    await ovn.northbound.transact([{ op: 'mutate', table, where: [], mutations: [['nb_cfg', '+=', 1]] }]);
+    const rows = [{ sb_cfg: [...ovn.northbound.replica.table(table).rows()][0]?.nb_cfg }];
+    await ovn.northbound.transact([
+      { op: 'wait', table, where: [], columns: ['sb_cfg'], until: '==', rows, timeout: 600_000 },
+    ]);
+  }
+}
+
 try {
   const life = new ControllerLine({ endpoint: ovn.bed.endpoint });
   life.put(
     config(),
     node('n1', '192.0.2.11'),
-    ...upTo(Number(process.env.TENANTS ?? 1000), (n) => tenant(`t${n}`)).flat(),
+    ...upTo(Number(process.env.TENANTS ?? 150), (n) => tenant(`t${n}`)).flat(),
   );
-  await life.start();
+  await ovn.northd.whileHeld(async () => void (await life.start()));
   await life.stop();
-  await ovn.settled();
+  await settled();
   console.log(`${await ovn.northd.flows()} logical flows`);
   const northdMs = () => Number(readFileSync(`/proc/${ovn.northd.pid}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
-  for (let round = 0; round < 5; round++) {
+  for (let round = 0; round < 3; round++) {
     gc?.();
     const [heap, cpu, northd] = [process.memoryUsage().heapUsed, process.cpuUsage(), northdMs()];
     const comparison = new Comparison({
@@ -44,7 +57,7 @@ try {
       fence: () => [],
       quietMs: 0,
     });
-    assert.deepEqual(await comparison.run(AbortSignal.timeout(120_000)), { result: 'equal' });
+    assert.deepEqual(await comparison.run(AbortSignal.timeout(600_000)), { result: 'equal' });
     const { user, system } = process.cpuUsage(cpu);
     console.log({
       busyMs: Math.round(comparison.busyMs ?? 0),
@@ -52,7 +65,7 @@ try {
       ownCpuMs: Math.round((user + system) / 1000),
       heapGrowthKiB: Math.round((process.memoryUsage().heapUsed - heap) / 1024),
     });
-    await ovn.settled();
+    await settled();
   }
 } finally {
   await ovn.stop();

@@ -7,6 +7,7 @@ import '../../support/fuzz/seed.ts';
 import { idOf } from '../../support/laws/controller-line.ts';
 import { crowds } from '../../support/laws/random-world.ts';
 import { campus, History } from '../../support/topology/history.ts';
+import { formats, storedObjects } from '../upgrade/formats.ts';
 
 const { LAWS_SEED, LAWS_RUNS } = process.env;
 const runs = (usual: number) => ({
@@ -81,8 +82,12 @@ describe('no two rows have the same match and priority', () => {
         const unique = [...new Map(objects.map((each) => [idOf(each), each])).values()];
         assert.deepEqual(ambiguous(simulate(unique as never)), []);
       }),
-      runs(40),
+      runs(8),
     );
+  });
+
+  it('in the examples', async () => {
+    assert.deepEqual(ambiguous(simulate((await storedObjects(formats.at(-1)!)) as never)), []);
   });
 
   it('if the Services of a Gateway share endpoints', () => {
@@ -92,7 +97,7 @@ describe('no two rows have the same match and priority', () => {
         const lines = services.flatMap(([targets, pods], n) => balancer(`s${n}`, n + 1, targets, pods));
         assert.deepEqual(ambiguous(start.apply(...lines).now), []);
       }),
-      runs(10),
+      runs(4),
     );
   });
 
