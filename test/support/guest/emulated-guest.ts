@@ -1,4 +1,6 @@
 // Starts a guest with Debian's own kernel. QEMU emulates its processor, so the host needs no support for virtualization.
+import { existsSync, writeFileSync } from 'node:fs';
+import { getPriority } from 'node:os';
 import type { DebianKernel } from '../../../tools/guest-kernel/debian.ts';
 import type { BedLedger } from '../bed/bed-ledger.ts';
 import { Daemon } from '../bed/processes.ts';
@@ -39,7 +41,7 @@ const share = (folder: string, options: string): readonly string[] => [
 ];
 
 /** Boots a guest whose root is the host's, read-only. Killing the daemon cuts the power. */
-export function startEmulatedGuest(options: EmulatedGuestOptions): Promise<Daemon> {
+export async function startEmulatedGuest(options: EmulatedGuestOptions): Promise<Daemon> {
   const { manifest, kernel, netns, tap, shared, parameters } = options;
   // QEMU finds translated code by its address. With random addresses, it would translate a program again at each start.
   const commandLine = [
@@ -51,7 +53,7 @@ export function startEmulatedGuest(options: EmulatedGuestOptions): Promise<Daemo
 
     ...parameters,
   ];
-  return Daemon.start({
+  const guest = await Daemon.start({
     name: 'console',
     manifest,
     netns,
@@ -64,4 +66,12 @@ export function startEmulatedGuest(options: EmulatedGuestOptions): Promise<Daemo
       ...shared.flatMap((folder, index) => share(folder, `mount_tag=shared${index}`)),
     ],
   });
+  inheritPriority(guest);
+  return guest;
+}
+
+/** A daemon has a session of its own. With autogroups, Linux weighs sessions equally whatever their processes' nice values are (sched(7)). */
+function inheritPriority({ pid }: Daemon): void {
+  const autogroup = `/proc/${pid}/autogroup`;
+  if (getPriority() !== 0 && existsSync(autogroup)) writeFileSync(autogroup, String(getPriority()));
 }
