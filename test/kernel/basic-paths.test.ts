@@ -1,91 +1,199 @@
-// The paths that every cluster needs, and an encrypted packet, on the kernel's datapath. The folder extended has all other paths.
+// The paths that every cluster needs, and those that the agent programs, on the kernel's datapath. The folder extended has their variants.
+// The guest is emulated, so all tests share one cluster and four pods, and each builds on the changes of those before it.
 
 import assert from 'node:assert/strict';
+import { chosenOvnVersion } from '../../tools/ovn-root.ts';
 import { Cluster, type RunningPod } from '../support/bed/cluster.ts';
-import { underlayHostAddress } from '../support/bed/external.ts';
-import { endpointSlices, service } from '../support/expect/objects.ts';
+import { Daemon } from '../support/bed/processes.ts';
+import { nodeGateway, privateHost, publicHost } from '../support/bed/twin-tenants.ts';
+import { endpointSlices, namespaceNamed, service, subnet, vpc } from '../support/expect/objects.ts';
 import { networkPolicy } from '../support/expect/policies.ts';
-import { assertSilent, eventually, ping } from '../support/packets/traffic.ts';
+import { assertBlocked, type Probe } from '../support/packets/blocked.ts';
+import { eventually } from '../support/packets/traffic.ts';
+import { marker, Wire } from '../support/packets/wire.ts';
 import { EncryptedCluster } from './encrypted-cluster.ts';
-import { assertCarries as assertCarriesTo, serveLoads } from './loads.ts';
+import { type Host, Hosts, protocols, untilAnswers } from './hosts.ts';
 
-const port = 7000;
-const nodePort = 30002;
-const ports = (['TCP', 'UDP', 'SCTP'] as const).map((protocol) => ({ name: protocol.toLowerCase(), protocol, port }));
+const [port, otherPort] = [7000, 7001];
+const nodePorts = { near: 30001, far: 30002, red: 30003 } as const;
+const ports = protocols.map((protocol) => ({ name: protocol.toLowerCase(), protocol, port }));
+const hasPlatformAccess = chosenOvnVersion() === '26.03';
 
-const assertCarries = (netns: string, addresses: readonly string[], to = port) => assertCarriesTo(netns, addresses, to);
+const redSubnet = (egress: object) =>
+  subnet('red', 'red', ['10.70.1.0/24', 'fd70:1::/64'], { ...namespaceNamed('red'), egress });
+
+const nodePortService = (name: keyof typeof nodePorts, namespace: string, externalTrafficPolicy: string) =>
+  service(
+    name,
+    namespace,
+    ports.map((each) => ({ ...each, nodePort: nodePorts[name] })),
+    { type: 'NodePort', externalTrafficPolicy },
+  );
 
 describe("the kernel's datapath", function () {
   this.timeout(240_000);
   let cluster: Cluster;
+  let hosts: Hosts;
+  let outside: Host;
+  /** Pods of the default Vpc. `far` runs on n2, and the others on n1. */
   let client: RunningPod;
   let near: RunningPod;
   let far: RunningPod;
-  let clusterIPs: readonly string[];
+  /** A pod of a private Vpc, on n2. */
+  let red: RunningPod;
+
+  const addressesOf = (node: string): readonly string[] => Object.values(cluster.bed.node(node).address);
+  const clusterIPsOf = async ({ namespace, name }: RunningPod): Promise<readonly string[]> =>
+    JSON.parse(await cluster.kubectl('get', '-n', namespace, `service/${name}`, '-o', 'jsonpath={.spec.clusterIPs}'));
+  const flowsTo = (from: Host, addresses: readonly string[], to: number): readonly Probe[] =>
+    addresses.map((address) => hosts.flow(from, address, to));
+
+  /** Proves that `from` reaches none of the addresses, while `control` reaches each. */
+  async function assertClosed(from: Host, addresses: readonly string[], to: number, control: Host): Promise<void> {
+    await Promise.all(
+      addresses.map((address) =>
+        assertBlocked(`${from.name} to ${address}`, hosts.probe(from, address, to), hosts.probe(control, address, to)),
+      ),
+    );
+  }
+
+  /** Waits until a change has closed these paths on the nodes, and the datapath has dropped its old decisions. */
+  async function untilClosed(from: Host, addresses: readonly string[], to: number, control: Host): Promise<void> {
+    await eventually('the change is in effect', 30, async () => !(await hosts.probe(from, addresses[0]!, to)(1)));
+    await cluster.bed.flowsInForce();
+    await assertClosed(from, addresses, to, control);
+  }
 
   before(async () => {
+    hosts = new Hosts();
     cluster = await Cluster.up({ external: true });
-    [client, near, far] = await Promise.all([
-      cluster.runPod('client', { node: 'n1' }),
+    outside = cluster.bed.external.underlayHost;
+    await cluster.namespaces('red');
+    const clients = [{ ...namespaceNamed('default'), podSelector: { matchLabels: { app: 'client' } } }];
+    await cluster.apply(
+      vpc('red', {
+        exposedServices: [{ namespace: 'red', name: 'red' }],
+        ...(hasPlatformAccess && { platformAccess: { clients } }),
+      }),
+      redSubnet({ mode: 'Distributed' }),
+      nodePortService('near', 'default', 'Local'),
+      nodePortService('far', 'default', 'Cluster'),
+      nodePortService('red', 'red', 'Local'),
+    );
+    await cluster.wait('vsub/red');
+    [client, near, far, red] = await Promise.all([
+      cluster.runPod('client', { node: 'n1', labels: { app: 'client' } }),
       cluster.runPod('near', { node: 'n1', labels: { app: 'near' } }),
       cluster.runPod('far', { node: 'n2' }),
+      cluster.runPod('red', { node: 'n2', namespace: 'red' }),
     ]);
-    await cluster.apply(
-      service(
-        'far',
-        'default',
-        ports.map((each) => ({ ...each, nodePort })),
-        { type: 'NodePort' },
-      ),
-      ...endpointSlices('far', 'default', ports, [far]),
-    );
-    clusterIPs = JSON.parse(await cluster.kubectl('get', 'service/far', '-o', 'jsonpath={.spec.clusterIPs}'));
-    const { manifest, external } = cluster.bed;
-    for (const { netns } of [near, far, external.underlayHost]) await serveLoads(manifest, netns, port);
+    await cluster.apply(...[near, far, red].flatMap((pod) => endpointSlices(pod.name, pod.namespace, ports, [pod])));
+    for (const host of [client, near, far, red]) await hosts.serve(host, port);
+    // An SCTP socket for all addresses would answer from the one that its route prefers, and NAT would not recognise that reply.
+    await hosts.serve(outside, port, [...privateHost, ...publicHost]);
+    for (const host of [near, outside]) await hosts.serve(host, otherPort);
   });
 
-  after(() => cluster?.down());
+  after(async () => {
+    hosts?.stop();
+    await cluster?.down();
+  });
 
   it('is chosen by the agents', async () => {
     assert.equal(await cluster.kubectl('get', 'vnode', '-o', 'jsonpath={.items[*].status.datapath}'), 'System System');
   });
 
-  it('carries TCP, UDP and SCTP to a pod on the same node', () => assertCarries(client.netns, near.addresses));
+  it('carries TCP, UDP and SCTP to a pod on the same node', () => hosts.assertCarries(client, near.addresses, port));
 
-  it('carries them to a pod on another node', () => assertCarries(client.netns, far.addresses));
+  it('carries them to a pod on another node', () => hosts.assertCarries(client, far.addresses, port));
 
-  it('carries them from a pod to a Service', () => assertCarries(client.netns, clusterIPs));
+  it('carries them from a pod to a Service', async () => hosts.assertCarries(client, await clusterIPsOf(far), port));
 
-  it('carries them from a node to a Service', () => assertCarries(cluster.bed.node('n1').netns, clusterIPs));
-
-  it('carries them from a pod to a host outside', () =>
-    assertCarries(client.netns, [underlayHostAddress.ipv4, underlayHostAddress.ipv6]));
+  it('carries them from a node to a Service', async () =>
+    hosts.assertCarries(cluster.bed.node('n1'), await clusterIPsOf(far), port));
 
   it('carries them from outside to a NodePort whose pod is on another node', () =>
-    assertCarries(cluster.bed.external.underlayHost.netns, Object.values(cluster.bed.node('n1').address), nodePort));
+    hosts.assertCarries(outside, addressesOf('n1'), nodePorts.far));
+
+  it("carries them from a pod to a host outside, with the address of the pod's node", async () => {
+    await hosts.untilSeen(client, privateHost, port, outside, addressesOf('n1'));
+    await hosts.untilSeen(far, privateHost, port, outside, addressesOf('n2'));
+    await hosts.assertCarries(client, privateHost, port);
+  });
+
+  it("lets a private Vpc out through its pod's node, but not into the nodes' network", async () => {
+    await hosts.untilSeen(red, publicHost, port, outside, addressesOf('n2'));
+    await hosts.assertCarries(red, publicHost, port);
+    await assertClosed(red, privateHost, port, far);
+  });
+
+  it("gives the platform's clients access to a private Vpc without NAT, and opens nothing else", async function () {
+    if (!hasPlatformAccess) this.skip();
+    const clusterIPs = await clusterIPsOf(red);
+    for (const addresses of [red.addresses, clusterIPs]) {
+      await hosts.untilSeen(client, addresses, port, red, client.addresses);
+      await hosts.assertCarries(client, addresses, port);
+    }
+    await Promise.all([
+      assertClosed(near, [...red.addresses, ...clusterIPs], port, client),
+      assertClosed(red, client.addresses, port, far),
+    ]);
+  });
+
+  it('deletes the outdated entries of running flows', async () => {
+    const flows = [...flowsTo(outside, addressesOf('n1'), nodePorts.far), ...flowsTo(client, publicHost, otherPort)];
+    await untilAnswers(flows, [/^far /, /^far /, /^outside /, /^outside /]);
+    // The first entries are in the node's own zone, and the others in the zone that OVN has given to the client's port.
+    await cluster.apply(
+      ...endpointSlices('far', 'default', ports, [near]),
+      service('late', 'default', [{ name: 'udp', protocol: 'UDP', port: otherPort }], { externalIPs: publicHost }),
+      ...endpointSlices('late', 'default', ports, [far]),
+    );
+    await untilAnswers(flows, [/^near /, /^near /, /^far /, /^far /]);
+  });
+
+  it("moves a private Vpc's running and new flows to a Gateway with another node's address", async () => {
+    const flows = flowsTo(red, publicHost, port);
+    const seenAs = (node: string) => addressesOf(node).map((address) => `outside ${address}`);
+    await untilAnswers(flows, seenAs('n2'));
+    await cluster.apply(
+      nodeGateway('edge', 'red', { replicas: 1, preferredNodes: ['n1'] }),
+      redSubnet({ mode: 'Centralized', gateways: ['edge'] }),
+    );
+    await untilAnswers(flows, seenAs('n1'));
+    await hosts.untilSeen(red, publicHost, port, outside, addressesOf('n1'));
+  });
+
+  it('returns the replies of a Local Service through its node, although its private Vpc leaves through another', async () => {
+    await hosts.untilSeen(outside, addressesOf('n2'), nodePorts.red, red, privateHost);
+    await hosts.assertCarries(outside, addressesOf('n2'), nodePorts.red);
+  });
+
+  it('returns them from a Subnet of the default Vpc that has no egress', async () => {
+    await cluster.kubectl('patch', 'vsub/default', '--type=merge', '-p', '{"spec":{"egress":{"mode":"None"}}}');
+    await untilClosed(near, privateHost, port, cluster.bed.node('n1'));
+    await hosts.untilSeen(outside, addressesOf('n1'), nodePorts.near, near, privateHost);
+    await hosts.assertCarries(outside, addressesOf('n1'), nodePorts.near);
+  });
 
   it('carries only what a NetworkPolicy allows', async () => {
+    await hosts.untilSeen(client, near.addresses, otherPort, near, client.addresses);
     const ingress = [{ ports: ports.map(({ protocol }) => ({ protocol, port })) }];
     await cluster.apply(networkPolicy('default', 'near', { podSelector: { matchLabels: { app: 'near' } }, ingress }));
-    await eventually(
-      'the policy is in effect',
-      30,
-      async () => (await ping(client.from, near.ipv4!, { wait: 3 })) === 0,
-    );
-    await cluster.bed.flowsInForce();
-    await assertSilent(client.from, near.ipv4!, far.ipv4);
-    await assertSilent(client.from, near.ipv6!, far.ipv6);
-    await assertCarries(client.netns, near.addresses);
+    await untilClosed(client, near.addresses, otherPort, near);
+    await hosts.assertCarries(client, near.addresses, port);
   });
 
   it('shows no payload between the nodes once encryption is enforced', async () => {
-    const net = await EncryptedCluster.withPods(cluster, [client, far]);
+    const command = ['ping', '-n', '-q', '-i', '0.1', '-p', marker, far.ipv4!];
+    await Daemon.start({ name: 'marker', manifest: cluster.bed.manifest, netns: client.netns, command });
+    const net = new EncryptedCluster(cluster, [client, far], await Wire.start(cluster.bed));
     try {
       await net.assertReadable();
       await net.set('Enabled');
       await net.enforced();
       await net.wire.take();
-      await assertCarries(client.netns, far.addresses);
+      await hosts.assertCarries(client, far.addresses, port);
       await net.wire.assertOnlyEncrypted();
     } finally {
       net.wire.stop();

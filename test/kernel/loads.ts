@@ -6,8 +6,8 @@ import type { BedLedger } from '../support/bed/bed-ledger.ts';
 import { Daemon } from '../support/bed/processes.ts';
 import { eventually } from '../support/packets/traffic.ts';
 
-const python = '/usr/bin/python3';
-const script = ['-S', fileURLToPath(new URL('loads.py', import.meta.url))];
+export const python = '/usr/bin/python3';
+export const script = ['-S', fileURLToPath(new URL('loads.py', import.meta.url))];
 
 /** Echoes all three protocols in a network namespace. With `sctpAddresses`, SCTP listens only on these. */
 export function serveLoads(
@@ -35,14 +35,19 @@ export async function failedLoads(
 }
 
 /** Sends a TCP write that is offloaded, a datagram that is fragmented, and SCTP, and wants them echoed from both addresses. */
-export async function assertCarries(netns: string, addresses: readonly string[], to: number): Promise<void> {
+export async function assertCarries(
+  netns: string,
+  addresses: readonly string[],
+  to: number,
+  failed = failedLoads,
+): Promise<void> {
   assert.equal(addresses.length, 2);
   for (const address of addresses) {
     await eventually(
       `${address} is reached`,
       30,
-      async () => (await failedLoads(netns, address, to, ['tcp:1'])).length === 0,
+      async () => (await failed(netns, address, to, ['tcp:1'])).length === 0,
     );
-    assert.deepEqual(await failedLoads(netns, address, to, ['tcp:200000', 'udp:5000', 'sctp:10']), []);
+    assert.deepEqual(await failed(netns, address, to, ['tcp:200000', 'udp:5000', 'sctp:10']), []);
   }
 }
