@@ -18,7 +18,7 @@ import { extendedIt } from '../support/run/extended.ts';
 
 const seed = Number(process.env.SEED ?? 20_261_128);
 
-/** "make test-all" tries all worlds, and "make test" the first of each sort. */
+/** "make test-all" tries all worlds, and "make test" two of NetworkPolicies and one of both sorts. */
 const allWorlds = process.env.WORLDS === 'all';
 
 /** ACLs have tiers from OVN 23.06 on. */
@@ -67,7 +67,7 @@ describe('truth tables of policies', function () {
     );
   });
 
-  const worlds = allWorlds ? 6 : 1;
+  const worlds = allWorlds ? 6 : 2;
   for (let world = 0; world < worlds; world++) {
     it(`world ${world} of seed ${seed}`, async () => {
       const [list] = fc.sample(policies(table.addresses, { minLength: 2, maxLength: 6 }), {

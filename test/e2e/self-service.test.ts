@@ -13,7 +13,6 @@ import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { near } from '../support/packets/rates.ts';
 import { eventually, iperf, type Runner } from '../support/packets/traffic.ts';
 import { seenAs, serveWhoAsks } from '../support/packets/who-asks.ts';
-import { extendedIt } from '../support/run/extended.ts';
 
 const port = 7046;
 const echoPort = 7048;
@@ -172,7 +171,7 @@ describe('self-service networks', function () {
     }
   });
 
-  extendedIt('a range grows and the class sets a rate, under an open connection', async () => {
+  it('a range grows and the class sets a rate, under an open connection', async () => {
     const open = await Conversation.start('across nodes', db.netns, web.ipv4!, echoPort);
     const wider = { subnets: [{ name: 'pods', podSelector: {}, prefixLength: 23, egress: 'Gateway' }] };
     try {
@@ -239,7 +238,7 @@ describe('self-service networks', function () {
     }
   });
 
-  extendedIt('a Gateway and a floating address have rates, and the lower one holds', async () => {
+  it('a Gateway and a floating address have rates, and the lower one holds', async () => {
     const rate = ({ netns }: RunningPod, reverse: boolean) =>
       iperf({
         from: netns,

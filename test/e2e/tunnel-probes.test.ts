@@ -51,7 +51,7 @@ describe('probes between nodes', function () {
     await returnCluster();
   });
 
-  extendedIt('are answered by a node whose agent does not run', async () => {
+  it('are answered by a node whose agent does not run', async () => {
     await eventually('n2 answers', 60, async () => (await metric('subnetes_tunnel_peers loses="nothing"')) === 1);
     await cluster.agents.get('n2')?.kill();
     const answered = () => metric('subnetes_tunnel_probes_total size="full",result="answered"');
