@@ -177,7 +177,7 @@ const publicPodFrom = (place: Place, outcome: Outcome): Outcomes =>
     ? { 'to a Service on a Gateway': outcome, 'to a floating address': outcome }
     : {};
 
-/** docs/guides/egress.md: "A Subnet with egress None wins", and pods on a physical network leave through its router. */
+/** docs/reference/egress.md: "A Subnet with egress None wins", and pods on a physical network leave through its router. */
 const usesGateways = (place: Place): boolean => place !== 'closed' && place !== 'office';
 
 /** The name of the Subnet of a place. */
