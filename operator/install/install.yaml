@@ -14795,7 +14795,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: subnetes:0.4.2
+          image: subnetes:0.4.3
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -14902,7 +14902,7 @@ spec:
         - operator: Exists
       containers:
         - name: agent
-          image: subnetes:0.4.2
+          image: subnetes:0.4.3
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - node
@@ -15043,7 +15043,7 @@ spec:
           type: spc_t
       containers:
         - name: bgp
-          image: subnetes-bgp:0.4.2
+          image: subnetes-bgp:0.4.3
           terminationMessagePolicy: FallbackToLogsOnError
           command:
             - /usr/lib/subnetes/speaker.sh
