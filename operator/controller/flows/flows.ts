@@ -153,11 +153,11 @@ export class Flows {
     const { sinceSeconds } = question.spec.flows;
     const past = sinceSeconds === undefined ? undefined : this.#past(question, sinceSeconds);
     if (past) {
-      reader.add(past.flows, past.leftOut);
       reader.begin(
         past.since,
         this.#allNodes().filter((node) => !this.#listens(node)),
       );
+      reader.add(past.flows, past.leftOut);
       void this.#askForOpen(key, reader);
     } else void this.#begin(key, reader);
   }

@@ -78,7 +78,7 @@ export class Reader {
     const before = this.#total;
     this.#total += leftOut;
     for (const flow of flows) {
-      const shown = this.#view(flow);
+      const shown = this.#isEarly(flow) ? undefined : this.#view(flow);
       if (shown && this.#queue.length < mostInHistory) this.#queue.push(shown);
       else if (shown) this.#total++;
     }
@@ -106,6 +106,12 @@ export class Reader {
       this.#hasNews = true;
       this.#busyUntil = performance.now() + RETRY_MS;
     }
+  }
+
+  /** Nodes begin to report one after the other. Until all do, a connection that only its sender has seen says nothing about the receiver. */
+  #isEarly({ unconfirmed, time }: Flow): boolean {
+    const since = this.#begin?.since;
+    return unconfirmed === true && (since === undefined || Date.parse(time) < Date.parse(since));
   }
 
   #nextStatus(): object {
