@@ -138,7 +138,7 @@ describe('a MirrorSession', function () {
   }
 
   /** What a UDP socket of n1 receives while a pod there sends a broadcast, which the node's mirror copies, and then a packet to the node. */
-  async function heardByNode({ from }: RunningPod): Promise<string> {
+  async function heardByNode(pod: RunningPod): Promise<string> {
     const { manifest } = cluster.bed;
     const { netns, address, directory } = cluster.bed.node('n1');
     const file = join(directory, 'heard');
@@ -146,7 +146,7 @@ describe('a MirrorSession', function () {
     const ready = { kind: 'line', pattern: /starting data transfer/ } as const;
     const server = await Daemon.start({ name: 'heard', manifest, netns, command, ready });
     const send = (text: string, to: string) =>
-      from('socat', ['-u', '-', `UDP4-DATAGRAM:${to}:7009,broadcast`], { input: `${text}\n` });
+      run('socat', ['-u', '-', `UDP4-DATAGRAM:${to}:7009,broadcast`], { netns: pod.netns, input: `${text}\n` });
     const copied = await Capture.start(netns, 'udp port 7009', 'mirror0');
     await send('copy', '255.255.255.255');
     assert.ok(await copied.arrived(1, 10, '255.255.255.255'));
