@@ -41,7 +41,7 @@ programs() {
 cd "$work/ovn"
 apply northd-group-hash.patch northd-reused-index.patch northd-deleted-load-balancer.patch openvswitch-4.patch
 apply controller-port-security.patch controller-foreign-flows.patch routed-shortcut.patch controller-deleted-port.patch
-apply controller-unchanged-tunnels.patch controller-multicast-chassis.patch
+apply controller-unchanged-tunnels.patch controller-multicast-chassis.patch controller-moved-gateway.patch
 apply controller-learned-flows.patch controller-restart-zones.patch controller-group-ids.patch northd-flood-groups.patch
 cd "$work/openvswitch"
 apply recirculation-depth.patch icmpv6-error-nat.patch receive-buffer.patch idl-release-json.patch stopwatch-inline.patch
