@@ -1,8 +1,8 @@
 // The southbound database and the nodes' OpenFlow tables as lines of text, without the numbers that depend on the order of events.
 import { createHash } from 'node:crypto';
-import type { Bed } from '../bed/bed.ts';
 import type { BedNode } from '../bed/bed-node.ts';
-import { type Row, transact } from './rpc.ts';
+
+export type Row = Readonly<Record<string, unknown>>;
 
 export const southboundTables = (): readonly string[] => [...tables, 'Chassis'];
 
@@ -45,12 +45,6 @@ export interface Southbound {
   readonly lines: readonly string[];
   /** The names of the datapaths by their tunnel keys. */
   readonly datapaths: ReadonlyMap<number, string>;
-}
-
-export async function southbound(bed: Bed): Promise<Southbound> {
-  const all = southboundTables();
-  const results = await transact(bed, 'southbound', ...all.map((table) => ({ op: 'select', table, where: [] })));
-  return southboundOf((table) => results[all.indexOf(table)]!.rows);
 }
 
 export function southboundOf(rowsOf: (table: string) => readonly Row[]): Southbound {
@@ -114,16 +108,16 @@ export function openFlowOf(
       line.startsWith('group_id=') ? [[/\d+/.exec(line)![0], line.replace(/^group_id=\d+,/, '')] as const] : [],
     ),
   );
+  const nameOf = (key: string): string => datapaths.get(Number(key)) ?? `gone-${key}`;
   const flows = rawFlows
     .filter((flow) => flow !== '' && !/table=69, |^[^(]*(idle|hard)_timeout=/.test(flow))
     .map((flow) =>
       flow
-        .replace(/cookie=\w+,? ?|(?<=meter:|meter_id=)\d+/g, '')
-        .replace(/(?<=group:)\d+/g, (id) => `{${groups.get(id) ?? 'MISSING'}}`)
-        .replace(
-          /(?<=metadata=)0x\w+|(?<=set_field:)0x\w+(?=->metadata)/g,
-          (key) => datapaths.get(Number(key)) ?? `gone-${key}`,
-        ),
+        .replace(/^cookie=\w+,? ?/, '')
+        .replace(/(meter:|meter_id=)\d+|,cookie=\w+/g, '$1')
+        .replace(/group:(\d+)/g, (_, id) => `group:{${groups.get(id) ?? 'MISSING'}}`)
+        .replace(/metadata=(0x\w+)/g, (_, key) => `metadata=${nameOf(key)}`)
+        .replace(/set_field:(0x\w+)->metadata/g, (_, key) => `set_field:${nameOf(key)}->metadata`),
     );
   const conjunctions = new Map<string, string>();
   for (const flow of flows) {
@@ -136,7 +130,7 @@ export function openFlowOf(
       .digest('hex')
       .slice(0, 6);
   return flows.map((flow) => {
-    const named = flow.replace(/(?<=conj_id=|conjunction\()\d+/g, digest);
+    const named = flow.replace(/(conj_id=|conjunction\()(\d+)/g, (_, start, id) => start + digest(id));
     const [match, actions = ''] = named.split(' actions=');
     return actions.startsWith('conjunction(')
       ? `${match} actions=${actions.match(/conjunction\(.*?\)/g)!.sort()}`

@@ -1,4 +1,5 @@
 // The replay of a southbound log into the ovn-controller of one node, on the dummy datapath.
+import { setTimeout as delay } from 'node:timers/promises';
 import type { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
 import type { Daemon } from '../../support/bed/processes.ts';
 import { DummyChassis } from '../../support/dummy/chassis.ts';
@@ -6,9 +7,12 @@ import { type Difference, differenceOf, openFlowOf, southboundOf } from '../../s
 import { withoutHarmless } from '../../support/recomputation/harmless.ts';
 import { Channel } from './channel.ts';
 import { Database } from './database.ts';
-import { isUpdate, rowOf, type Transaction } from './log.ts';
+import { type Change, isUpdate, rowOf, type Transaction } from './log.ts';
 import { foreignChanges, type Node, portEventsOf, settingsIn } from './node-history.ts';
-import type { Comparison, Plan, Subject } from './replay.ts';
+import type { Plan, Subject } from './replay.ts';
+
+/** ovn-controller postpones a second claim of a port for up to this long, and nothing shows that it does. */
+const CLAIM_INTERVAL_MS = 2_000;
 
 /** ovn-controller starts after the transaction in which the node registered, and the replay ends before the node is removed. */
 export function controllerPlan(log: readonly Transaction[], node: Node): Plan {
@@ -26,6 +30,14 @@ export function controllerPlan(log: readonly Transaction[], node: Node): Plan {
   };
 }
 
+/** ovn-controller writes MAC bindings for the addresses that it announces. The log has them under other UUIDs, so ours must make room. */
+function withoutRivalBindings({ table, id, before, written }: Change): readonly object[] {
+  const deletion = (...where: readonly (readonly unknown[])[]) => [{ op: 'delete', table: 'MAC_Binding', where }];
+  if (table === 'Datapath_Binding' && written === undefined) return deletion(['datapath', '==', ['uuid', id]]);
+  if (table !== 'MAC_Binding' || before !== undefined) return [];
+  return deletion(['logical_port', '==', written?.logical_port], ['ip', '==', written?.ip]);
+}
+
 /** The output of ovs-ofctl. */
 interface Tables {
   readonly flows: string;
@@ -40,7 +52,10 @@ class Controller implements Subject {
   readonly #southbound: Database;
   readonly #local: Database;
   #control!: Channel;
+  #recomputed!: Tables;
   #sequence = 0;
+  readonly #everPlugged = new Set<string>();
+  #mayClaimAgain = false;
 
   private constructor(bed: OvsdbBed, node: Node, chassis: DummyChassis, southbound: string) {
     this.#bed = bed;
@@ -78,10 +93,15 @@ class Controller implements Subject {
   }
 
   async write(transaction: Transaction): Promise<void> {
-    await this.#southbound.write(foreignChanges(transaction, this.#node));
+    const changes = foreignChanges(transaction, this.#node);
+    await this.#southbound.write(changes, changes.flatMap(withoutRivalBindings));
     await this.#configure(settingsIn(transaction, this.#node));
-    for (const { port, isPlugged, version } of portEventsOf(transaction, this.#node))
+    this.#mayClaimAgain ||= changes.some((change) => rowOf(change).type === 'chassisredirect');
+    for (const { port, isPlugged, version } of portEventsOf(transaction, this.#node)) {
+      this.#mayClaimAgain ||= isPlugged && this.#everPlugged.has(port);
+      this.#everPlugged.add(port);
       await (isPlugged ? this.#chassis.plug(port, version) : this.#chassis.unplug(port));
+    }
   }
 
   /** ovn-controller also reacts to its own claims, and to the tunnels and patch ports that it has added. */
@@ -101,20 +121,25 @@ class Controller implements Subject {
     }
   }
 
-  async compare(): Promise<Comparison> {
+  async recomputations(): Promise<number> {
+    return Number(await this.#control.call('inc-engine/show-stats', 'lflow_output', 'recompute'));
+  }
+
+  async compare(): Promise<Difference> {
+    if (this.#mayClaimAgain) await delay(CLAIM_INTERVAL_MS);
+    this.#mayClaimAgain = false;
     await this.settle();
-    const wasIncremental = (await this.#control.call('inc-engine/show-stats', 'lflow_output', 'recompute')) === '0';
     const before = await this.#tables();
     // Unlike inc-engine/recompute, this also forgets the cached expressions.
     await this.#control.call('lflow-cache/flush');
     await this.settle();
-    await this.#control.call('inc-engine/clear-stats');
-    return { ...this.#difference(before, await this.#tables()), wasIncremental };
+    this.#recomputed = await this.#tables();
+    return this.#difference(before, this.#recomputed);
   }
 
   /** Conntrack zones and groups must keep their numbers too, because tracked connections and cached flows outlast the process. */
   async compareWithRestart(): Promise<Difference> {
-    const before = await this.#tables();
+    const before = this.#recomputed;
     await this.#startDaemon();
     await this.settle();
     const after = await this.#tables();

@@ -1,6 +1,6 @@
 // A connection to one of a replay's databases.
 import { patient } from '../../../tools/patience.ts';
-import type { Row } from '../../support/recomputation/rpc.ts';
+import type { Row } from '../../support/recomputation/dumps.ts';
 import { Channel } from './channel.ts';
 import type { Change } from './log.ts';
 
@@ -48,8 +48,8 @@ export class Database {
     if (failure) throw new Error(`${this.#name} refused a transaction: ${JSON.stringify(failure)}`);
   }
 
-  write(changes: readonly Change[]): Promise<void> {
-    return this.transact(...changes.map(operationOf));
+  write(changes: readonly Change[], preparations: readonly object[] = []): Promise<void> {
+    return this.transact(...preparations, ...changes.map(operationOf));
   }
 
   /** Waits until some rows of a table have this value, or none. */

@@ -1,8 +1,14 @@
 // Reads the transactions in the file of a standalone OVSDB database. ovsdb(5) describes the format.
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { brotliDecompressSync } from 'node:zlib';
-import { elements } from '../../support/recomputation/dumps.ts';
-import type { Row } from '../../support/recomputation/rpc.ts';
+import { elements, type Row } from '../../support/recomputation/dumps.ts';
+
+/** The logs that the tests replay. record.ts writes them. */
+export const recordedLogs = {
+  nb: fileURLToPath(new URL('logs/nb.db.br', import.meta.url)),
+  sb: fileURLToPath(new URL('logs/sb.db.br', import.meta.url)),
+} as const;
 
 /** What a transaction did to one row. Columns with their default value are absent. */
 export interface Change {

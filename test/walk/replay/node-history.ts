@@ -1,6 +1,5 @@
 // Splits a southbound log into what happened on one node, and what everybody else wrote.
-import { elements } from '../../support/recomputation/dumps.ts';
-import type { Row } from '../../support/recomputation/rpc.ts';
+import { elements, type Row } from '../../support/recomputation/dumps.ts';
 import { type Change, mapIn, rowOf, type Transaction } from './log.ts';
 
 /** A node's row in the table Chassis. */

@@ -6,7 +6,7 @@ import { withoutHarmless } from '../../support/recomputation/harmless.ts';
 import { Channel } from './channel.ts';
 import { Database } from './database.ts';
 import { isUpdate, type Transaction } from './log.ts';
-import type { Comparison, Plan, Subject } from './replay.ts';
+import type { Plan, Subject } from './replay.ts';
 
 /** The new ovn-northd writes its own part of the database, and the replay owns NB_Global. */
 export const northdPlan = (log: readonly Transaction[]): Plan => ({
@@ -78,11 +78,12 @@ class Northd implements Subject {
     }
   }
 
-  async compare(): Promise<Comparison> {
-    const wasIncremental = (await this.#control.call('inc-engine/show-stats', 'lflow', 'recompute')) === '0';
-    const difference = await this.#changesBy(() => this.#control.call('inc-engine/recompute'));
-    await this.#control.call('inc-engine/clear-stats');
-    return { ...difference, wasIncremental };
+  async recomputations(): Promise<number> {
+    return Number(await this.#control.call('inc-engine/show-stats', 'lflow', 'recompute'));
+  }
+
+  compare(): Promise<Difference> {
+    return this.#changesBy(() => this.#control.call('inc-engine/recompute'));
   }
 
   compareWithRestart(): Promise<Difference> {

@@ -6,11 +6,6 @@ import { randomFrom } from '../../support/fuzz/random.ts';
 import type { Difference } from '../../support/recomputation/dumps.ts';
 import type { Transaction } from './log.ts';
 
-export interface Comparison extends Difference {
-  /** The daemon has not computed everything by itself since the last comparison. That would have repaired any fault. */
-  readonly wasIncremental: boolean;
-}
-
 /** A daemon under test, with its databases. */
 export interface Subject {
   readonly daemon: Daemon;
@@ -21,9 +16,11 @@ export interface Subject {
   write(transaction: Transaction): Promise<void>;
   /** Waits until the daemon has processed what was written. */
   settle(): Promise<void>;
+  /** How often the daemon has computed all its logical flows. */
+  recomputations(): Promise<number>;
   /** Makes the daemon compute everything. */
-  compare(): Promise<Comparison>;
-  /** Replaces the daemon by a new process. */
+  compare(): Promise<Difference>;
+  /** Replaces the daemon by a new process, directly after {@link compare}. */
   compareWithRestart(): Promise<Difference>;
 }
 
@@ -37,7 +34,7 @@ export interface Plan {
 export interface Outcome {
   readonly transactions: number;
   readonly comparisons: number;
-  /** How many of the comparisons followed purely incremental work. */
+  /** How many of the comparisons followed a batch that the daemon processed purely incrementally. A full computation repairs any fault. */
   readonly incremental: number;
   /** Each line names the transactions since the previous comparison. */
   readonly differences: readonly string[];
@@ -61,11 +58,14 @@ function* batchesOf(transactions: readonly Transaction[], subject: Subject, rand
   if (batch.length > 0) yield batch;
 }
 
-async function feed(subject: Subject, batch: readonly Transaction[]): Promise<void> {
+/** Returns whether the daemon has processed the batch incrementally. */
+async function feed(subject: Subject, batch: readonly Transaction[]): Promise<boolean> {
+  const recomputations = await subject.recomputations();
   subject.daemon.signal('SIGSTOP');
   for (const transaction of batch) await subject.write(transaction);
   subject.daemon.signal('SIGCONT');
   await subject.settle();
+  return (await subject.recomputations()) === recomputations;
 }
 
 /** A daemon that has ended explains why a call fails or never returns. */
@@ -82,6 +82,7 @@ export async function replay({ transactions, comparisonRate, start }: Plan, seed
   const differences: string[] = [];
   const counts = { transactions: 0, comparisons: 0, incremental: 0 };
   let uncompared: Transaction[] = [];
+  let wasIncremental = false;
   const report = (...lines: readonly string[]): void => {
     const place =
       uncompared.length > 0 ? `transactions ${uncompared[0]!.number} to ${uncompared.at(-1)!.number}` : 'end';
@@ -94,7 +95,7 @@ export async function replay({ transactions, comparisonRate, start }: Plan, seed
   const compare = async (subject: Subject): Promise<void> => {
     const comparison = await whileRunning(subject.daemon, subject.compare());
     counts.comparisons += 1;
-    counts.incremental += Number(comparison.wasIncremental);
+    counts.incremental += Number(wasIncremental);
     reportDifference(comparison);
     uncompared = [];
   };
@@ -107,7 +108,7 @@ export async function replay({ transactions, comparisonRate, start }: Plan, seed
       if (last && !subject.causesRecomputation(last) && random() < rate) await compare(subject);
       uncompared.push(...batch);
       counts.transactions += batch.length;
-      await whileRunning(subject.daemon, feed(subject, batch));
+      wasIncremental = await whileRunning(subject.daemon, feed(subject, batch));
     }
     await compare(subject);
     reportDifference(await subject.compareWithRestart());

@@ -7,7 +7,7 @@ import { patient } from '../../../tools/patience.ts';
 import type { Bed } from '../../support/bed/bed.ts';
 import type { BedNode } from '../../support/bed/bed-node.ts';
 import { eventually } from '../../support/packets/traffic.ts';
-import type { Row } from '../../support/recomputation/rpc.ts';
+import type { Row } from '../../support/recomputation/dumps.ts';
 
 async function connect(path: string, onNotification = () => {}) {
   const socket = createConnection(path.replace(/^unix:/, ''));
