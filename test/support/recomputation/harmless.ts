@@ -12,17 +12,15 @@ export function withoutHarmless(
   const present = new Set(fresh.map(datapathOf));
   // With the routed shortcut, a switch without a local port has no flows in its early ingress tables.
   const whole = new Set(fresh.filter((flow) => flow.startsWith('table=10,')).map(datapathOf));
+  // A router admits packets to its gateway port only on the node that has this port.
+  const admits = (mac: string): boolean =>
+    fresh.some((flow) => flow.startsWith('table=8, priority=50,') && flow.includes(`dl_dst=${mac}`));
   const kindOf = (line: string, isStale: boolean): string | undefined => {
     const [datapath, entered] = [datapathOf(line), /set_field:([^,]+)->metadata/.exec(line)?.[1]];
     if (/^priority=180,(.*dl_vlan=|dl_src=\S+ actions=conjunction)/.test(line))
       return 'which router stands for a MAC address of another node';
     const routerMac = /^table=65, priority=150,.*dl_src=(\S+) /.exec(line)?.[1];
-    if (
-      isStale &&
-      routerMac &&
-      !fresh.some((flow) => !datapathOf(flow)?.startsWith('subnet/') && flow.includes(`${routerMac}->eth_src`))
-    )
-      return 'the MAC address of a router that the node no longer needs';
+    if (isStale && routerMac && !admits(routerMac)) return 'the MAC address of a router whose port is not on the node';
     if (isNeighbourFlow(line)) return 'a neighbour that was learned or forgotten meanwhile';
     if (isStale && line.startsWith('table=68,'))
       return 'hairpin detection for a load balancer that the node no longer needs';
