@@ -11,6 +11,7 @@ import { internalClients } from '../../../src/node/connections/internal-clients.
 import { isOutdated, movedFloatingAddresses, nodeSnatRules } from '../../../src/node/connections/stale-snat.ts';
 import { type TcpEndpoints, tcpEndpoints } from '../../../src/node/connections/tcp-endpoints.ts';
 import {
+  destinationOf,
   lacksTranslation,
   type TranslatedDestinations,
   translatedDestinations,
@@ -96,7 +97,7 @@ export function divertedConnections({ node, store, followed, log }: Core): Task 
   return { stop: () => sweeps.stop() };
 }
 
-/** Ends the flows that pods began before a floating address of their Vpc had a target, or before a Service had their destination. */
+/** Ends the flows that pods began before a floating address of their Vpc had a target, or before a Service had an endpoint for their destination. */
 export function untranslatedPodFlows({ options, store, followed, log }: Core): Task {
   const saved = new SavedRules<ReadonlySet<string>>(dirname(options.cniSocket), 'destinations', log);
   let last: TranslatedDestinations | undefined;
@@ -125,7 +126,9 @@ export function untranslatedPodFlows({ options, store, followed, log }: Core): T
         ]),
     );
     const vpcs = new Set(vpcOfZone.values());
-    const wanted = new Set(added.filter((key) => current.has(key) && vpcs.has(key.split(' ', 1)[0])));
+    const wanted = new Set(
+      added.filter((key) => current.has(key) && vpcs.has(key.split(' ', 1)[0])).map(destinationOf),
+    );
     if (wanted.size === 0) return 'nothing';
     const nodes = new Set(world.all('Node').flatMap((name) => world.get('Node', name)?.addresses ?? []));
     const stale: Connection[] = [];

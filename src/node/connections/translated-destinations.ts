@@ -1,7 +1,7 @@
 /** The destinations that OVN translates for the pods of each Vpc. It can't add DNAT to a tracked connection, so a flow that began earlier must end. */
 
 import type { Connection } from '../../kernel/connections.ts';
-import type { Inputs } from '../../model/facts.ts';
+import { type Inputs, keyOf } from '../../model/facts.ts';
 import { type ByService, byService } from '../../model/service-shards.ts';
 import { formatAddress } from '../../net/address.ts';
 import type { Derivation, World } from '../../store/store.ts';
@@ -9,7 +9,7 @@ import { hasNodePorts } from '../../topology/addressing/join-network.ts';
 import { reachedByVpc } from '../../topology/claims/peered-ranges.ts';
 import { hasNodeDoors } from '../../topology/services/node-doors.ts';
 import { servingVpcs } from '../../topology/services/service-vpcs.ts';
-import { addressesOfService, isForwarded } from '../../topology/services/services.ts';
+import { addressesOfService, isForwarded, serviceRoutes } from '../../topology/services/services.ts';
 import { floatingInto } from '../egress/floating-addresses.ts';
 import { addressKey } from './gateway-snat.ts';
 
@@ -19,7 +19,16 @@ const anyNode = 'node';
 const portKey = (vpc: string, address: string, protocol: string, port: number): string =>
   `${addressKey(vpc, address)} ${protocol.toLowerCase()} ${port}`;
 
-/** Keys for {@link lacksTranslation}: the ports of Services, and in one more shard the floating addresses by Vpc. */
+/**
+ * With a traffic policy Local, OVN translates a destination only for the nodes that have an endpoint. Each of these nodes adds a key of its own,
+ * so that a node's first endpoint counts as a new destination.
+ */
+const onNode = (key: string, node: string): string => `${key}@${node}`;
+
+/** The destination of a key, for {@link lacksTranslation}. */
+export const destinationOf = (key: string): string => key.split('@', 1)[0]!;
+
+/** Keys for {@link destinationOf}: the ports of Services, and in one more shard the floating addresses by Vpc. */
 export type TranslatedDestinations = ByService<ReadonlySet<string>>;
 
 export const translatedDestinations: Derivation<Inputs, TranslatedDestinations> = {
@@ -57,18 +66,28 @@ const ofService: Derivation<Inputs, readonly string[]> = {
     const homes = world.derive(servingVpcs, service.meta.namespace);
     const peers = homes.flatMap((home) => world.derive(localPeers, home));
     return [...new Set([...homes, ...peers])].flatMap((vpc) => {
-      // An attached Vpc drops packets for an unserved ClusterIP before it tracks them.
-      const addresses = [...(world.derive(hasNodePorts, vpc) ? [] : clusterIPs), ...externalIPs, ...service.ingress];
+      // An attached Vpc drops packets for an unserved ClusterIP before it tracks them, and its nodes serve every NodePort.
+      const isPrivate = !world.derive(hasNodePorts, vpc);
+      const keysOf = (key: string, isLocal: boolean): readonly string[] =>
+        isLocal && isPrivate ? [key, ...nodesWithEndpoints(world, service).map((node) => onNode(key, node))] : [key];
       return service.ports.flatMap(({ protocol, port, nodePort }) => [
-        ...addresses.map((address) => portKey(vpc, address, protocol, port)),
+        ...(isPrivate ? clusterIPs : []).flatMap((address) =>
+          keysOf(portKey(vpc, address, protocol, port), service.internalLocal),
+        ),
+        ...[...externalIPs, ...service.ingress].map((address) => portKey(vpc, address, protocol, port)),
         // A node resets a TCP connection to a closed port, which ends its entry.
         ...(nodePort && protocol === 'UDP' && world.derive(hasNodeDoors, vpc)
-          ? [portKey(vpc, anyNode, protocol, nodePort)]
+          ? keysOf(portKey(vpc, anyNode, protocol, nodePort), service.externalLocal)
           : []),
       ]);
     });
   },
 };
+
+function nodesWithEndpoints(world: World<Inputs>, { meta }: Inputs['Service']): readonly string[] {
+  const endpoints = world.derive(serviceRoutes, keyOf(meta)).flatMap(({ local }) => local);
+  return [...new Set(endpoints.flatMap(({ node }) => node ?? []))];
+}
 
 /** Whether a pod's flow goes to one of these destinations without DNAT. An established TCP connection stays with the host that had a Service's address. */
 export function lacksTranslation(

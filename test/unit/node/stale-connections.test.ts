@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { kernelSelector, parseConnections, switchSelector } from '../../../src/kernel/connections.ts';
+import { membersOnlyIn } from '../../../src/model/service-shards.ts';
 import {
   addressKey,
   type GatewaySnat,
@@ -9,8 +10,14 @@ import {
   hasLostAddress,
 } from '../../../src/node/connections/gateway-snat.ts';
 import { isOutdated, rangesOf } from '../../../src/node/connections/stale-snat.ts';
-import { lacksTranslation } from '../../../src/node/connections/translated-destinations.ts';
+import {
+  destinationOf,
+  lacksTranslation,
+  translatedDestinations,
+} from '../../../src/node/connections/translated-destinations.ts';
+import { simulate } from '../../../src/preview/simulation.ts';
 import { seed } from '../../support/fuzz/seed.ts';
+import { sketch } from '../../support/topology/history.ts';
 
 const line = (source: string, destination: string, seen: string, protocol = 'udp') =>
   `${protocol},orig=(src=${source},dst=${destination},sport=700,dport=53),reply=(src=${destination},dst=${seen},sport=53,dport=700),zone=7`;
@@ -71,6 +78,25 @@ describe('tracked connections', () => {
     assert.ok(!lacks(flow(pod, partner, pod), 'red node udp 53'));
     assert.ok(!lacks(flow(pod, partner, pod), `blue ${partner} udp 53`));
     assert.ok(!lacks(flow(pod, partner, pod, 'tcp'), `red ${partner} tcp 53`));
+  });
+
+  it("lack the DNAT of a private Vpc's Local Service when a node gets its first endpoint", () => {
+    const destinationsWith = (policy: string, ...nodes: readonly string[]) => {
+      const endpoints = nodes.map((node, index) => `{addresses: [10.1.0.${index + 2}], nodeName: ${node}}`);
+      const objects = [
+        'Vpc red {exposedServices: [{namespace: team, name: web}]}',
+        'Subnet red {vpc: red, cidrs: [10.1.0.0/24], namespaceSelector: {}}',
+        `Service team/web {type: NodePort, clusterIPs: [10.96.0.9], ports: [{protocol: UDP, port: 53, nodePort: 30053}], ${policy}}`,
+        `EndpointSlice team/web with {labels: {kubernetes.io/service-name: web}, addressType: IPv4, ports: [{protocol: UDP, port: 53}], endpoints: [${endpoints}]}`,
+      ];
+      return simulate(objects.map(sketch)).world.derive(translatedDestinations, '');
+    };
+    const renewed = (policy: string, node: string) =>
+      [...membersOnlyIn(destinationsWith(policy, 'n1', node), destinationsWith(policy, 'n1'))].map(destinationOf);
+    assert.deepEqual(renewed('internalTrafficPolicy: Local', 'n2'), ['red 10.96.0.9 udp 53']);
+    assert.deepEqual(renewed('externalTrafficPolicy: Local', 'n2'), ['red node udp 30053']);
+    assert.deepEqual(renewed('internalTrafficPolicy: Local', 'n1'), []);
+    assert.deepEqual(renewed('internalTrafficPolicy: Cluster', 'n2'), []);
   });
 
   it('stay while OVN keeps an earlier spec', () => {
