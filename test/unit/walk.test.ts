@@ -58,7 +58,7 @@ describe('the random walk', () => {
     const all = stepsOf(7, 12);
     async function shrunk(fails: (steps: readonly string[]) => boolean) {
       let attempts = 0;
-      const options = { isOutOfTime: () => false, onProgress: () => {} };
+      const options = { description: '', isOutOfTime: () => false, onProgress: () => {} };
       const steps = await shrink(all, { ...options, fails: async (each) => ++attempts > 0 && fails(each) });
       return { steps, attempts };
     }

@@ -5,7 +5,7 @@ import type { Daemon } from '../../support/bed/processes.ts';
 import { DummyChassis } from '../../support/dummy/chassis.ts';
 import { type Difference, differenceOf, openFlowOf, southboundOf } from '../../support/recomputation/dumps.ts';
 import { withoutHarmless } from '../../support/recomputation/harmless.ts';
-import { Channel } from './channel.ts';
+import { Channel } from '../../support/recomputation/channel.ts';
 import { Database } from './database.ts';
 import { type Change, isUpdate, rowOf, type Transaction } from './log.ts';
 import { foreignChanges, type Node, portEventsOf, settingsIn } from './node-history.ts';

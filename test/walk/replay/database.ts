@@ -1,7 +1,7 @@
 // A connection to one of a replay's databases.
 import { patient } from '../../../tools/patience.ts';
 import type { Row } from '../../support/recomputation/dumps.ts';
-import { Channel } from './channel.ts';
+import { Channel } from '../../support/recomputation/channel.ts';
 import type { Change } from './log.ts';
 
 type Update = Record<string, Record<string, { readonly new?: Row }>>;
@@ -21,7 +21,7 @@ export class Database {
 
   constructor(name: string, endpoint: string) {
     this.#name = name;
-    this.#channel = new Channel(endpoint.replace(/^unix:/, ''), ([, update]) => this.#take(update as Update));
+    this.#channel = new Channel(endpoint, ([, update]) => this.#take(update as Update));
   }
 
   async watch(tables: readonly string[]): Promise<void> {

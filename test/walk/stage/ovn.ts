@@ -1,27 +1,15 @@
 // Talks to OVN's daemons from this process. A walk makes thousands of calls, and starting a program for each would dominate its time.
-import { once } from 'node:events';
-import { createConnection, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { JsonRpcConnection } from '../../../src/ovsdb/json-rpc.ts';
-import { patient } from '../../../tools/patience.ts';
 import type { Bed } from '../../support/bed/bed.ts';
 import type { BedNode } from '../../support/bed/bed-node.ts';
 import { eventually } from '../../support/packets/traffic.ts';
+import { Channel } from '../../support/recomputation/channel.ts';
 import type { Row } from '../../support/recomputation/dumps.ts';
 
-async function connect(path: string, onNotification = () => {}) {
-  const socket = createConnection(path.replace(/^unix:/, ''));
-  await once(socket, 'connect');
-  const connection = new JsonRpcConnection(socket, { onNotification, probeIntervalMs: 0 });
-  const request = <T>(method: string, params: readonly unknown[]): Promise<T> =>
-    connection.request(method, params, (result) => result as T, AbortSignal.timeout(patient(60_000)));
-  return { socket, request };
-}
-
-async function control(path: string, command: string): Promise<string> {
-  const { socket, request } = await connect(path);
+function control(path: string, command: string): Promise<string> {
+  const channel = new Channel(path);
   const [method = '', ...args] = command.split(' ');
-  return request<string>(method, args).finally(() => socket.destroy());
+  return channel.call(method, ...args).finally(() => channel.close());
 }
 
 export const askNorthd = (bed: Bed, command: string): Promise<string> =>
@@ -37,7 +25,7 @@ const restless = ['NB_Global', 'SB_Global', 'Chassis_Private', 'MAC_Binding', 'F
 export class Database {
   writes = 0;
   readonly #name: string;
-  #connection!: { readonly socket: Socket; request<T>(method: string, params: readonly unknown[]): Promise<T> };
+  #channel!: Channel;
   #tables: readonly string[] = [];
 
   constructor(name: 'OVN_Northbound' | 'OVN_Southbound') {
@@ -45,21 +33,21 @@ export class Database {
   }
 
   async open(path: string): Promise<void> {
-    this.#connection = await connect(path, () => {
+    this.#channel = new Channel(path, () => {
       this.writes += 1;
     });
-    const { tables } = await this.#connection.request<{ readonly tables: object }>('get_schema', [this.#name]);
+    const { tables } = await this.#channel.call<{ readonly tables: object }>('get_schema', this.#name);
     this.#tables = Object.keys(tables).filter((table) => !restless.includes(table));
     const requests = Object.fromEntries(this.#tables.map((table) => [table, { select: { initial: false } }]));
-    await this.#connection.request('monitor_cond', [this.#name, null, requests]);
+    await this.#channel.call('monitor_cond', this.#name, null, requests);
   }
 
   close(): void {
-    this.#connection?.socket.destroy();
+    this.#channel?.close();
   }
 
   transact(...operations: readonly object[]): Promise<readonly { readonly rows: readonly Row[] }[]> {
-    return this.#connection.request('transact', [this.#name, ...operations]);
+    return this.#channel.call('transact', this.#name, ...operations);
   }
 
   /** The rows of each table, all at one moment. */
