@@ -77,7 +77,9 @@ describe("the reconciler of a node's kernel", function () {
     await becomes(whole, 'the namespace');
   });
 
-  const tables = ['vpc', 'subnetes', 'subnetes-links'].map((name) => `the nftables table ${name}`);
+  const tables = ['vpc', 'subnetes', 'subnetes-links', 'subnetes-copies-mirror0'].map(
+    (name) => `the nftables table ${name}`,
+  );
 
   it('only writes the same tables again after a restart', async () => {
     assert.deepEqual((await start()).changes, tables);
