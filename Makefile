@@ -95,9 +95,7 @@ endurance: setup-all build ## what a real cluster survives under traffic, an upg
 	@FUZZ_RUNS=20000 node_modules/.bin/mocha 'test/endurance/*.test.ts' 'test/unit/fuzz/*.test.ts'
 	@OVN_ROLE=1 node_modules/.bin/mocha $(patsubst %,test/e2e/%.test.ts,extended/gateway extended/gateway-move mirror multicast physical-pods virtual-ips virtual-machines)
 
-walk: build ## make random changes on a cluster and check packets, rows and flows; SEED=7 MINUTES=20 choose the walk, STEPS=file repeats a failure
-	@$(RUN) tools/setup.ts --no-real-nodes
-	@$(RUN) test/support/run/sweep.ts crashed
+walk: setup build ## make random changes on a cluster and check packets, rows and flows; SEED=7 MINUTES=20 choose the walk, STEPS=file repeats a failure
 	@$(RUN) test/walk/main.ts
 
 demo: ## bring up a Kubernetes cluster of three nodes, apply the examples, show what reaches what; it stays up until make demo-down
