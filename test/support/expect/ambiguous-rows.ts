@@ -130,18 +130,21 @@ const effects: Readonly<Record<string, (row: Row) => readonly Effect[]>> = {
 function namedSets(rowsOf: RowsOf): ReadonlyMap<string, readonly string[]> {
   const sets = new Map<string, readonly string[]>();
   const portNames = new Map(rowsOf('Logical_Switch_Port').map((row) => [atom(row._uuid), `"${text(row.name)}"`]));
-  // These add no address to a group.
-  const toRouters = new Set(
-    rowsOf('Logical_Switch_Port').flatMap((row) => (text(row.type) === 'router' ? `"${text(row.name)}"` : [])),
-  );
+  const portsWith = (column: string, value: string): ReadonlySet<string> =>
+    new Set(rowsOf('Logical_Switch_Port').flatMap((row) => (text(row[column]) === value ? `"${text(row.name)}"` : [])));
+  // A port to a router adds no address to a group, and a disabled port has no packets.
+  const [toRouters, disabled] = [portsWith('type', 'router'), portsWith('enabled', 'false')];
   for (const row of rowsOf('Address_Set')) sets.set(`$${text(row.name)}`, elements(row.addresses));
   for (const row of rowsOf('Port_Group')) {
     const [name, ports] = [text(row.name), elements(row.ports).map((port) => portNames.get(port) ?? port)];
-    sets.set(`@${name}`, ports);
+    sets.set(
+      `@${name}`,
+      ports.filter((port) => !disabled.has(port)),
+    );
     for (const family of ['ip4', 'ip6'])
       sets.set(
         `$${name}_${family}`,
-        ports.filter((port) => !toRouters.has(port)),
+        ports.filter((port) => !toRouters.has(port) && !disabled.has(port)),
       );
   }
   return sets;
