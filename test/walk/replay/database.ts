@@ -1,7 +1,7 @@
 // A connection to one of a replay's databases.
 import { patient } from '../../../tools/patience.ts';
-import type { Row } from '../../support/recomputation/dumps.ts';
 import { Channel } from '../../support/recomputation/channel.ts';
+import type { Row } from '../../support/recomputation/dumps.ts';
 import type { Change } from './log.ts';
 
 type Update = Record<string, Record<string, { readonly new?: Row }>>;

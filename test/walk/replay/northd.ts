@@ -1,9 +1,9 @@
 // The replay of a northbound log into ovn-northd.
 import type { OvsdbBed } from '../../support/bed/ovsdb-server.ts';
 import { Daemon } from '../../support/bed/processes.ts';
+import { Channel } from '../../support/recomputation/channel.ts';
 import { type Difference, differenceOf, southboundOf, southboundTables } from '../../support/recomputation/dumps.ts';
 import { withoutHarmless } from '../../support/recomputation/harmless.ts';
-import { Channel } from '../../support/recomputation/channel.ts';
 import { Database } from './database.ts';
 import { isUpdate, type Transaction } from './log.ts';
 import type { Plan, Subject } from './replay.ts';
