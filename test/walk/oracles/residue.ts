@@ -1,7 +1,7 @@
 // Nothing may be left after all steps are undone.
 import { chassisMacsKey } from '../../../src/node/ownership.ts';
 import { listNetns } from '../../support/bed/bed-ledger.ts';
-import { difference, type Inventory, inventory } from '../../support/expect/inventory.ts';
+import { difference, type Inventory, type InventoryDifference, inventory } from '../../support/expect/inventory.ts';
 import { openFlow, southboundOf, withoutZones } from '../../support/recomputation/dumps.ts';
 import { isNeighbourFlow } from '../../support/recomputation/harmless.ts';
 import type { Journal } from '../journal.ts';
@@ -26,12 +26,17 @@ export async function takeInventory({ cluster, ovn }: Stage): Promise<Inventory>
 export async function checkResidue(stage: Stage, journal: Journal, first: Inventory): Promise<void> {
   await stage.clear();
   journal.report('quiescence', await stage.settle());
+  // A node that joins again gets other addresses, keys and port numbers, so only the amount of each kind of thing can be compared.
+  const matters = ({ lost, left }: InventoryDifference): boolean =>
+    !stage.nodes.hasRejoined || lost.length !== left.length;
   const lines = await persistent(async () =>
-    difference(first, await takeInventory(stage)).flatMap(({ kind, lost, left }) => [
-      ...lost.map((each) => `lost ${kind}: ${each}`),
-      // The agent shares this setting with other programs, so it empties the value and keeps the key.
-      ...left.filter((each) => each !== `${chassisMacsKey} `).map((each) => `left ${kind}: ${each}`),
-    ]),
+    difference(first, await takeInventory(stage))
+      .filter(matters)
+      .flatMap(({ kind, lost, left }) => [
+        ...lost.map((each) => `lost ${kind}: ${each}`),
+        // The agent shares this setting with other programs, so it empties the value and keeps the key.
+        ...left.filter((each) => each !== `${chassisMacsKey} `).map((each) => `left ${kind}: ${each}`),
+      ]),
   );
   journal.report('residue', lines);
 }

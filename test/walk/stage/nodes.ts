@@ -9,6 +9,8 @@ import { agentOptions } from './cluster.ts';
 import { idOfObject, type Objects, pathOf } from './objects.ts';
 
 export class Nodes {
+  /** Whether a node has left the cluster and joined it again. */
+  hasRejoined = false;
   readonly #cluster: Cluster;
   readonly #objects: Objects;
   #troubled: { readonly node: string; readonly state: NodeState } | undefined;
@@ -63,6 +65,7 @@ export class Nodes {
     if (state === 'barred') await this.#patch(`NodeNetwork ${node}`, { gateway: 'Allowed' });
     if (state === 'unplugged') await bed.external.restore(node);
     if (state === 'gone') await bed.kube.registerNode(bed.node(node));
+    this.hasRejoined ||= state === 'gone';
     if (!this.isOn(node)) await this.#switchOn(node);
     this.#troubled = undefined;
   }
