@@ -56,7 +56,7 @@ export function mirrorsKernel(world: World<AgentInputs>): ReadonlyMap<string, re
 /** The objects of one mirror. A pod's port can be no output of a mirror, because it would lose its own network: so the kernel hands the copies on. */
 export function mirrorObjects({ device, handTo }: MirrorDevice): readonly KernelObject[] {
   return [
-    // The node would take a copied broadcast for a packet to itself, so any pod could reach its UDP ports. Captures and the Redirect see the
+    // The node would accept a copied broadcast as its own traffic, so any pod could reach its UDP ports. Captures and the Redirect see the
     // copies before this hook, and the reassembly of fragments (priority -400) comes after it.
     table(
       `subnetes-copies-${device}`,

@@ -138,7 +138,7 @@ export function openFlowOf(
   });
 }
 
-/** A restart of ovn-controller gives most switches and routers new conntrack zones. */
+/** A switch or router gets any free conntrack zone when a node begins to need it, so the numbers depend on the order of events. */
 export const withoutZones = (flow: string): string =>
   flow.replace(/set_field:0x\w+(\/0xffff)?->(reg1[123])/g, 'zone->$2');
 
