@@ -1,5 +1,5 @@
 /** Which of the objects that name another one delay its deletion: those that were in force. One that never was holds nothing (law 12). */
-import type { World } from '../store/store.ts';
+import type { Derivation, World } from '../store/store.ts';
 import type { Inputs } from './facts.ts';
 import {
   egressesOfGateway,
@@ -16,6 +16,17 @@ import {
  */
 export const mayBeInForce = (world: World<Inputs>, kind: 'Subnet' | 'Gateway' | 'IP', key: string): boolean =>
   world.get(kind, key)?.programmed === true || world.get('Programming', `${kind}/${key}`)?.state !== 'withheld';
+
+/** Whether the deletion of a Subnet has been requested, or that of the VpcClaim which it is part of. It then gives no new IP an address. */
+export function isSubnetEnding(world: World<Inputs>, name: string): boolean {
+  const { meta, part } = world.get('Subnet', name) ?? {};
+  return meta?.deleting === true || (part !== undefined && world.derive(isClaimDeleted, part.claim));
+}
+
+const isClaimDeleted: Derivation<Inputs, boolean> = {
+  name: 'isClaimDeleted',
+  compute: (world, key) => world.get('VpcClaim', key)?.meta.deleting === true,
+};
 
 /** The objects for which the deletion of a Vpc waits. */
 export const dependantsOfVpc = (world: World<Inputs>, vpc: string) => ({

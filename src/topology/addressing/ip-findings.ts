@@ -5,7 +5,7 @@
 
 import { isRouterIP } from '../../model/addressing/physical.ts';
 import { lostInBackup } from '../../model/backup-note.ts';
-import { mayBeInForce } from '../../model/dependants.ts';
+import { isSubnetEnding, mayBeInForce } from '../../model/dependants.ts';
 import type { Inputs, IPFacts } from '../../model/facts.ts';
 import { claimedAddresses, claimedMac, ipsByTarget, ipsOfShare, targetOf } from '../../model/indexes.ts';
 import { precedes } from '../../model/precedence.ts';
@@ -166,15 +166,14 @@ function targetConflict(world: World<Inputs>, key: string, ip: IPFacts): Finding
 
 /**
  * Whether an IP delays the deletion of its Subnet, or of the VpcClaim that the Subnet is part of: one that has an address or a port, or is about to
- * get one. Once the Subnet's deletion has been requested no IP gets one, so a tenant can't block that deletion by creating IPs.
+ * get one. Once either deletion has been requested no IP gets one, so a tenant can't block that deletion by creating IPs.
  */
 export function keepsSubnet(world: World<Inputs>, key: string): boolean {
   const ip = world.get('IP', key);
   if (!ip || isRouterIP(ip)) return false;
   const { ipv4, ipv6 } = ip.held;
   const hasAddress = ip.programmed || (ipv4 ?? ipv6) !== undefined || world.get('Port', portOf(ip)) !== undefined;
-  if (world.get('Subnet', ip.spec.subnet)?.meta.deleting)
-    return hasAddress || (ip.made && mayBeInForce(world, 'IP', key));
+  if (isSubnetEnding(world, ip.spec.subnet)) return hasAddress || (ip.made && mayBeInForce(world, 'IP', key));
   return mayClaim(world, key) && (hasAddress || ip.made || !isAtFault(world, key));
 }
 

@@ -3,6 +3,7 @@
 import type { IPFacts } from '../../model/addressing/ip-facts.ts';
 import { isPhysical } from '../../model/addressing/physical.ts';
 import { mainInterface } from '../../model/addressing/pod-ip.ts';
+import { isSubnetEnding } from '../../model/dependants.ts';
 import type { Inputs } from '../../model/facts.ts';
 import { selects } from '../../model/kubernetes/selector.ts';
 import { type Finding, notInstalled } from '../../model/verdict.ts';
@@ -27,7 +28,7 @@ const namedSubnet: Derivation<Inputs, NamedSubnet> = {
     const subnet = world.get('Subnet', name);
     const finding = lackOf(world, name, subnet);
     const external = subnet?.spec.type === 'External';
-    const rest = { deleting: subnet?.meta.deleting ?? false, external, connects: !external || isPhysical(subnet) };
+    const rest = { deleting: isSubnetEnding(world, name), external, connects: !external || isPhysical(subnet) };
     return finding ? { finding, ...rest } : rest;
   },
 };

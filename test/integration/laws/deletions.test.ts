@@ -83,7 +83,7 @@ describe('a deletion', () => {
     assert.equal(isFree(deleted.apply(web('mode: Centralized, gateways: [edge]')).now, 'Gateway/edge'), true);
   });
 
-  it('of a VpcClaim waits for an IP with an address, and not for a refused one', () => {
+  it('of a VpcClaim waits for an IP with an address, and not for a refused or later one', () => {
     const claimed = applied(start(), [
       'Namespace team with {labels: {subnetes.io/vpc-class: small}}',
       'VpcClass small {ranges: [{cidr: 10.64.0.0/22, prefixLength: 24}], limits: {claims: 1, subnets: 1, ipv4Addresses: 512}}',
@@ -93,6 +93,11 @@ describe('a deletion', () => {
     const isUsed = (more: string): boolean =>
       claimed.apply(`IP team/a {subnet: ${subnet}, ${more}}`).now.world.derive(isClaimUsed, 'team/main');
     assert.deepEqual(['', 'addresses: [10.99.0.5]', 'floating: true'].map(isUsed), [true, false, false]);
+    const deleted = applied(claimed.apply(`IP team/old {subnet: ${subnet}}`), '~VpcClaim/team/main');
+    const later = deleted.apply(`IP team/new {subnet: ${subnet}}`);
+    assert.match(ready(later, 'IP/team/new')!.message, /is being deleted/);
+    assert.equal(later.now.world.derive(isClaimUsed, 'team/main'), true);
+    assert.equal(later.remove('IP/team/old').now.world.derive(isClaimUsed, 'team/main'), false);
   });
 
   it('is what Ready names first, while `why` still finds the other fault of a parent', () => {
