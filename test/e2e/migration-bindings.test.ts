@@ -10,7 +10,7 @@ import { Daemon } from '../support/bed/processes.ts';
 import { borrowCluster, returnCluster } from '../support/bed/shared-cluster.ts';
 import { Conversation, serveEcho } from '../support/packets/conversation.ts';
 import { serveIdle, wakeClients } from '../support/packets/idle-connections.ts';
-import { eventually, fetchTcp, serveTcp } from '../support/packets/traffic.ts';
+import { assertReaches, eventually, fetchTcp, serveTcp } from '../support/packets/traffic.ts';
 import { VirtualMachine } from '../support/packets/virtual-machine.ts';
 import { variants } from '../support/run/extended.ts';
 
@@ -79,6 +79,25 @@ describe('a live migration before KubeVirt has reported it', function () {
       oldAgent.signal('SIGCONT');
       await talk.stop();
     }
+  });
+
+  it('opens the port of a guest that arrived while the new node had no agent', async () => {
+    const { manifest } = cluster.bed;
+    const source = await launch('early', 'n1');
+    const target = await launch('early', 'n2', 'n1');
+    const guest = await VirtualMachine.create(manifest, 'early', '52:54:00:00:00:02');
+    await VirtualMachine.prepareMasquerade(target.netns, ports.web);
+    await serveTcp(manifest, guest.netns, ports.web, 'guest');
+    await cluster.agents.get('n2')!.kill();
+    try {
+      await guest.connect(target.netns);
+      await guest.configure(['10.0.2.2/24'], ['10.0.2.1']);
+      await assertReaches(guest.from, '10.0.2.1');
+    } finally {
+      await cluster.restartAgent('n2');
+    }
+    const answer = () => fetchTcp(client.from, source.ipv4!, ports.web, 1).catch(String);
+    await eventually('the guest answers', 20, async () => (await answer()) === 'guest\n');
   });
 
   for (const family of variants(['ipv4', 'ipv6'] as const))

@@ -16,7 +16,7 @@ import type { Core } from '../task.ts';
 import { PeerChannel, TIMEOUT_MS } from './peer-channel.ts';
 import { Rounds } from './rounds.ts';
 
-/** A line of `bridge monitor fdb` for a MAC that was learned behind KubeVirt's tap device. The device's own MAC is `permanent`. */
+/** A line of `bridge monitor fdb` or `bridge fdb show` for a MAC that was learned behind KubeVirt's tap device. The device's own MAC is `permanent`. */
 const learnedFromGuest = /^[\da-f:]{17} dev tap0 master \S+\s*$/;
 
 /** The kernel sends no event for a new socket. */
@@ -45,16 +45,25 @@ export function awaitGuest(core: Core, { port, peer, addresses, sandbox }: Migra
     void rounds.repeat(REPEAT_MS, announce);
   }
 
+  const bridge = [`--net=${reachable(sandbox.netns)}`, 'bridge'];
+
+  /** The guest may have arrived before the monitor listened, while the agent was busy or restarting. */
+  async function readLearned(): Promise<void> {
+    const lines = (await runCommand('nsenter', [...bridge, 'fdb', 'show'])).split('\n');
+    if (lines.some((line) => learnedFromGuest.test(line))) arrive();
+  }
+
   const monitor = new NetlinkMonitor({
-    command: ['nsenter', `--net=${reachable(sandbox.netns)}`, 'bridge', 'monitor', 'fdb'],
+    command: ['nsenter', ...bridge, 'monitor', 'fdb'],
     subject: `the arrival of the guest at port ${port}`,
     protocol: 0,
     log,
     onChange(line) {
-      if (learnedFromGuest.test(line)) arrive();
+      if (line === '') readLearned().catch(rounds.warn);
+      else if (learnedFromGuest.test(line)) arrive();
     },
   });
-  void monitor.startSupervised();
+  monitor.startSupervised().then(readLearned).catch(rounds.warn);
   void rounds.repeat(REPEAT_MS, async () => {
     tunnel = await channel.tunnel();
   });
