@@ -6,14 +6,13 @@ import { nodeStates } from './steps/step.ts';
 export const changedKinds = [
   ...['ClusterNetworkPolicy', 'Egress', 'FlowExport', 'Gateway', 'IP', 'LoadBalancerIPPool', 'MirrorSession'],
   ...['Namespace', 'NetworkAttachment', 'NetworkConfig', 'NetworkPolicy', 'Pod', 'QoSPolicy', 'SecurityGroup'],
-  ...['Service', 'Subnet', 'Vpc', 'VpcClaim', 'VpcClass', 'VpcPeering'],
+  ...['Service', 'Subnet', 'Vpc', 'VpcClaim', 'VpcClass', 'VpcPeering', 'BGPPeer', 'RemoteCluster', 'VirtualMachine'],
 ];
 
 /** What no walk tries. */
 export const neverCovered = [
-  'BGPPeer, routed Gateways and EVPN',
-  'RemoteCluster',
-  'virtual machines',
+  'EVPN, learnt routes and Services across clusters',
+  'the guests of virtual machines',
   'encryption, the hybrid overlay and the secondary role',
   'domain names, multicast and SCTP',
   'the rates of a QoSPolicy, the copies of a MirrorSession and the records of a FlowExport',
@@ -38,6 +37,7 @@ export function gapsIn(counts: ReadonlyMap<string, number>): readonly string[] {
     'paths without a blocked connection': lacking('blocked: ', paths),
     'checks that never ran': lacking('', [
       'checks with restarts',
+      'live migrations',
       'comparisons after incremental work of ovn-northd',
       'comparisons after incremental work of ovn-controller',
     ]),

@@ -17,6 +17,10 @@ export const nodeBridges: readonly string[] = kernelDatapath ? ['br-int'] : ['br
 function chooseKernel(wanted: string | undefined): boolean {
   if (wanted === 'kernel' || wanted === 'userspace') return wanted === 'kernel';
   if (wanted !== undefined) throw new Error(`DATAPATH=${wanted} is not known; set DATAPATH to kernel or userspace`);
-  // The question loads the module if there is one.
+  return hasKernelModule();
+}
+
+/** The question loads the module if there is one. */
+export function hasKernelModule(): boolean {
   return spawnSync('genl', ['ctrl', 'get', 'name', 'ovs_datapath'], { env: { PATH: searchPath } }).status === 0;
 }

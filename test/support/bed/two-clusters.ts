@@ -38,6 +38,12 @@ export class Side {
     return this.cluster.bed.node(node).address.ipv4.replace('172.30.0', `198.18.${numbers[this.name]}`);
   }
 
+  /** Writes that address into the node's NodeNetwork. */
+  async declareExternalAddress(node: string): Promise<void> {
+    const spec = { tunnel: { externalAddress: this.externalAddress(node) } };
+    await this.cluster.bed.kube.api.call('PATCH', `/apis/${apiVersion}/nodenetworks/${node}`, { spec });
+  }
+
   /** Lets this controller reach the other API server at {@link otherServer}. */
   async reach(other: Side): Promise<void> {
     const { manifest, underlay } = this.cluster.bed;
@@ -182,8 +188,7 @@ async function route(side: Side): Promise<void> {
   await run('sysctl', ['-qw', 'net.ipv4.ip_forward=1'], { netns });
   for (const node of nodes) {
     await node.exec('ip', ['route', 'add', `198.18.${other}.0/24`, 'via', centralAddress.ipv4, 'dev', underlayDevice]);
-    const spec = { tunnel: { externalAddress: side.externalAddress(node.name) } };
-    await side.cluster.bed.kube.api.call('PATCH', `/apis/${apiVersion}/nodenetworks/${node.name}`, { spec });
+    await side.declareExternalAddress(node.name);
   }
 }
 

@@ -65,16 +65,22 @@ export async function nodeSnapshot(cluster: Cluster, name: string): Promise<read
     ...filters
       .filter(({ kind }) => kind === 'tbf')
       .map(({ kind, dev, options }) => `qdisc ${called(dev)} ${kind} ${text(options)}`),
-    ...filter.split(/^}\n/m).flatMap((table) => {
-      const [head = '', ...lines] = table.split('\n').filter(Boolean);
-      return lines.map((line, index) => `nft ${head} ${String(index).padStart(3, '0')} ${line.trim()}`);
-    }),
+    ...withoutTraffic(filter)
+      .split(/^}\n/m)
+      .flatMap((table) => {
+        const [head = '', ...lines] = table.split('\n').filter(Boolean);
+        return lines.map((line, index) => `nft ${head} ${String(index).padStart(3, '0')} ${line.trim()}`);
+      }),
     ...`${routes4}\n${routes6}`
       .split('\n')
       .filter((line) => line !== '' && !line.startsWith('fe80::'))
       .map((line) => `route ${line.replace(/ linkdown/, '').trim()}`),
   ].sort();
 }
+
+/** Removes the elements of dynamic sets, which packets add and the kernel expires. */
+const withoutTraffic = (ruleset: string): string =>
+  ruleset.replace(/(flags [\w,]*dynamic[^{}]*?)\s*elements = \{[^}]*\}/g, '$1');
 
 /** OVSDB's JSON (RFC 7047) as plain values. */
 function plain(value: unknown): unknown {

@@ -1,6 +1,7 @@
 // A program: runs a command in a guest whose kernel has the module openvswitch, prints its output and exits with its code.
 //   node --import tsx test/support/guest/run.ts node_modules/.bin/mocha test/e2e/every-ovn/reach.test.ts
-// The guest sees this machine's files, but what it writes is gone afterwards. GUEST chooses the kind of guest, and GUEST_CORE its core.
+// The guest sees this machine's files, but what it writes is gone afterwards, except in the folder GUEST_WRITES.
+// GUEST chooses the kind of guest, and GUEST_CORE its core.
 
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -32,7 +33,7 @@ const manifest = BedLedger.create(logs);
 const job = join(manifest.directory, 'job');
 const netns = `${manifest.prefix}-host`;
 const events = process.env.SUBNETES_EVENTS;
-const shared = [job, logs, ...(events ? [dirname(events)] : [])];
+const shared = [job, logs, events && dirname(events), process.env.GUEST_WRITES].flatMap((folder) => folder || []);
 try {
   await mkdir(job);
   await writeFile(join(job, 'output'), '');

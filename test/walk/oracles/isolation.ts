@@ -13,6 +13,7 @@ import {
   nodePool,
   nodePortOf,
   nodes,
+  remote,
   routers,
   slots,
   storage,
@@ -30,6 +31,8 @@ export function isBreach([sender, receiver, asked]: Arrival, past: readonly Mani
   const isPrivate = (tenant: string | undefined): boolean => tenant !== undefined && vpcOf[tenant] !== 'default';
   if (asked.startsWith('the answer for ')) return tenantOf(asked.slice('the answer for '.length)) !== to;
   if (to === undefined) return nodes.some((node) => node === receiver) && isPrivate(from);
+  // A peering is not transitive, so the other cluster's pods meet only their own tenant.
+  if ([sender, receiver].some((witness) => witness.endsWith('@west'))) return from !== to;
   if (from === to || isIn([...routers.campus.cidrs, ...storage], asked)) return false;
 
   const had = (tenant: string | undefined, field: string): boolean =>
@@ -108,6 +111,8 @@ export class Isolation {
       return dice.weighted<Question>([
         [8, [client, 'UDP', server[family] ?? server.ipv4!, 8080]],
         [9, [client, dice.pick(['UDP', 'FLOW']), clusterIPsOf(slot)[family], 80]],
+        [1, [client, 'UDP', remote.pod[family], 8080]],
+        [1, [remote.witnessOf(dice.pick(remote.tenants)), 'UDP', server[family] ?? server.ipv4!, 8080]],
         [1, [client, 'UDP', node.address[family], 8080]],
         [1, [client, 'UDP', node.address[family], nodePortOf(slot)]],
         [2, ['outside', dice.pick(['UDP', 'FLOW']), node.address[family], nodePortOf(slot)]],

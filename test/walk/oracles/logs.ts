@@ -7,10 +7,11 @@ import type { Stage } from '../stage/stage.ts';
 export class Logs {
   readonly #seen = new Set<string>();
 
-  check({ cluster }: Stage, journal: Journal): void {
+  check({ site }: Stage, journal: Journal): void {
+    const clusters = site.clusters.sides.map(({ cluster }) => cluster);
     const unseen = (lines: readonly string[]) => lines.filter((line) => !this.#seen.has(line) && this.#seen.add(line));
-    journal.report('logs: crash', unseen([...cluster.bed.manifest.logs].flatMap(crashesAt)));
-    const programs = [cluster.controller, ...cluster.agents.values()];
+    journal.report('logs: crash', unseen(clusters.flatMap(({ bed }) => [...bed.manifest.logs]).flatMap(crashesAt)));
+    const programs = clusters.flatMap(({ controller, agents }) => [controller, ...agents.values()]);
     journal.report('logs: error', unseen(programs.flatMap((program) => lastLines(program, 20, /"level":"error"/))));
   }
 }

@@ -5,7 +5,9 @@ import type { Cell } from './expected/cell.ts';
 import type { View } from './expected/view.ts';
 
 export async function checkTraces({ stage, dice }: View, journal: Journal, cells: readonly Cell[]): Promise<void> {
-  const ofPods = dice.shuffled(cells.filter(({ question }) => question[0].includes('/')));
+  const ofPods = dice.shuffled(
+    cells.filter(({ question }) => stage.pods.some(({ witness }) => witness === question[0])),
+  );
   // A trace follows eth0.
   const sure = ofPods.filter(({ path }) => path !== 'additional interface');
   const chosen = [sure.find(({ must }) => must), sure.find(({ may }) => may.length === 0)].flatMap(

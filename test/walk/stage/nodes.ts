@@ -2,21 +2,25 @@
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import type { BedNode } from '../../support/bed/bed-node.ts';
 import type { Cluster } from '../../support/bed/cluster.ts';
+import type { Side } from '../../support/bed/two-clusters.ts';
 import { eventually } from '../../support/packets/traffic.ts';
 import { nodes } from '../steps/setting.ts';
 import type { NodeState } from '../steps/step.ts';
 import { agentOptions } from './cluster.ts';
 import { idOfObject, type Objects, pathOf } from './objects.ts';
+import { machineOf } from './pods.ts';
 
 export class Nodes {
   /** Whether a node has left the cluster and joined it again. */
   hasRejoined = false;
+  readonly #side: Side;
   readonly #cluster: Cluster;
   readonly #objects: Objects;
   #troubled: { readonly node: string; readonly state: NodeState } | undefined;
 
-  constructor(cluster: Cluster, objects: Objects) {
-    this.#cluster = cluster;
+  constructor(side: Side, objects: Objects) {
+    this.#side = side;
+    this.#cluster = side.cluster;
     this.#objects = objects;
   }
 
@@ -33,10 +37,10 @@ export class Nodes {
     return this.#cluster.bed.nodes.filter(({ name }) => this.isOn(name));
   }
 
-  /** A pod for a node that is off goes to the next node. */
+  /** A pod or machine for a node that is off goes to the next node. */
   scheduled(object: ManifestObject): ManifestObject {
     const index = (nodes as readonly unknown[]).indexOf(object.spec?.nodeName);
-    if (object.kind !== 'Pod' || index < 0 || this.isOn(nodes[index]!)) return object;
+    if (index < 0 || this.isOn(nodes[index]!)) return object;
     return { ...object, spec: { ...object.spec, nodeName: nodes[(index + 1) % nodes.length] } };
   }
 
@@ -67,15 +71,16 @@ export class Nodes {
     if (state === 'gone') await bed.kube.registerNode(bed.node(node));
     this.hasRejoined ||= state === 'gone';
     if (!this.isOn(node)) await this.#switchOn(node);
+    if (state === 'gone') await this.#side.declareExternalAddress(node);
     this.#troubled = undefined;
   }
 
-  /** Each pod starts again on another node, as if it had a Deployment. */
+  /** Each pod starts again on another node, as if it had a Deployment. Machines migrate. */
   async #drain(node: string): Promise<void> {
     const runner = this.#cluster.runners.get(node)!;
     await eventually(`${node} is drained`, 90, async () => {
       const pods = this.#objects.all('Pod').filter(({ spec }) => spec?.nodeName === node);
-      for (const pod of pods.filter(({ metadata }) => !metadata.deletionTimestamp)) {
+      for (const pod of pods.filter((each) => !each.metadata.deletionTimestamp && !machineOf(each))) {
         // The watch may lag behind a step that has deleted or replaced the pod.
         const now = await this.#cluster.bed.kube.api.callIfThere('GET', pathOf(idOfObject(pod)));
         if (now === undefined || now.metadata.uid !== pod.metadata.uid || now.metadata.deletionTimestamp) continue;

@@ -10,7 +10,7 @@ const watched = [
   ...['NetworkConfig', 'Node', 'NodeNetwork', 'Namespace', 'ProviderNetwork', 'LoadBalancerIPPool', 'VpcClass'],
   ...['VpcClaim', 'Vpc', 'Subnet', 'Gateway', 'VpcPeering', 'Egress', 'IP', 'NetworkAttachment', 'Pod', 'Service'],
   ...['EndpointSlice', 'NetworkPolicy', 'ClusterNetworkPolicy', 'SecurityGroup', 'QoSPolicy', 'MirrorSession'],
-  'FlowExport',
+  ...['FlowExport', 'BGPPeer', 'RemoteCluster'],
 ];
 
 function typeOf(kind: string) {

@@ -11,6 +11,7 @@ export interface LivePod {
   readonly witness: string;
   readonly namespace: string;
   readonly name: string;
+  readonly machine: string | undefined;
   readonly uid: string;
   readonly node: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -21,6 +22,12 @@ export interface LivePod {
 /** A recreated pod has a new name. */
 export const witnessName = (namespace: string, pod: string, uid: string): string =>
   `${namespace}/${pod}@${uid.slice(0, 6)}`;
+
+/** The name of the virtual machine that a pod runs. */
+export const machineOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.['vm.kubevirt.io/name'];
+
+export const isMigrationTarget = (pod: KubeObject): boolean =>
+  machineOf(pod) !== undefined && pod.metadata.labels?.['kubevirt.io/nodeName'] !== pod.spec?.nodeName;
 
 /** Whether a pod's node lets it work. A pod on the physical network needs the node's link to it. */
 export function canWork({ metadata, spec }: KubeObject, nodes: Nodes): boolean {
@@ -34,10 +41,10 @@ export function livePods(objects: Objects, nodes: Nodes): readonly LivePod[] {
   return objects.all('Pod').flatMap((pod) => {
     const { namespace = '', name, uid = '', labels = {}, deletionTimestamp } = pod.metadata;
     const addresses = ((pod.status?.podIPs ?? []) as readonly { readonly ip: string }[]).map(({ ip }) => ip);
-    if (deletionTimestamp || addresses.length === 0 || !canWork(pod, nodes)) return [];
+    if (deletionTimestamp || addresses.length === 0 || !canWork(pod, nodes) || isMigrationTarget(pod)) return [];
     const [ipv4, ipv6] = [false, true].map((isV6) => addresses.find((each) => each.includes(':') === isV6));
-    const node = String(pod.spec?.nodeName);
-    return { witness: witnessName(namespace, name, uid), namespace, name, uid, node, labels, ipv4, ipv6 };
+    const [node, machine] = [String(pod.spec?.nodeName), machineOf(pod)];
+    return { witness: witnessName(namespace, name, uid), namespace, name, machine, uid, node, labels, ipv4, ipv6 };
   });
 }
 
@@ -69,6 +76,7 @@ export async function writeEndpointSlices(objects: Objects, pods: readonly LiveP
       await objects.put({ ...slice, metadata: { ...slice.metadata, annotations } });
   }
   const ids = wanted.map(idOfObject);
-  for (const id of objects.all('EndpointSlice').filter(isOfTenant).map(idOfObject))
-    if (!ids.includes(id)) await objects.delete(id);
+  // The controller writes slices too, during migrations.
+  const own = objects.all('EndpointSlice').filter(({ metadata }) => metadata.annotations?.content);
+  for (const id of own.map(idOfObject)) if (!ids.includes(id)) await objects.delete(id);
 }

@@ -7,7 +7,9 @@ import type { KubeObject } from '../../support/bed/kube-api.ts';
 import { sketch } from '../../support/topology/history.ts';
 import { routers, surroundings } from '../steps/setting.ts';
 import type { Step } from '../steps/step.ts';
+import type { Site } from './cluster.ts';
 import { Daemons } from './daemons.ts';
+import { Machines } from './machines.ts';
 import { Nodes } from './nodes.ts';
 import { idOfObject, Objects } from './objects.ts';
 import { Ovn } from './ovn.ts';
@@ -16,9 +18,11 @@ import { unfinished } from './unfinished.ts';
 import { Witnesses } from './witnesses.ts';
 
 export class Stage {
+  readonly site: Site;
   readonly cluster: Cluster;
   readonly objects: Objects;
   readonly nodes: Nodes;
+  readonly machines: Machines;
   readonly daemons: Daemons;
   readonly ovn = new Ovn();
   readonly witnesses = new Witnesses();
@@ -34,10 +38,13 @@ export class Stage {
   /** The number of events that the loop has acted on. */
   #handled = -1;
 
-  constructor(cluster: Cluster) {
+  constructor(site: Site) {
+    const { cluster } = site.clusters.east;
+    this.site = site;
     this.cluster = cluster;
     this.objects = new Objects(cluster.bed.kube.api);
-    this.nodes = new Nodes(cluster, this.objects);
+    this.nodes = new Nodes(site.clusters.east, this.objects);
+    this.machines = new Machines(cluster, this.objects, this.nodes);
     this.daemons = new Daemons(cluster);
   }
 
@@ -45,6 +52,7 @@ export class Stage {
     const { prefix, nodes } = this.cluster.bed;
     for (const host of ['outside', ...Object.keys(routers), ...nodes.map(({ name }) => name)])
       await this.witnesses.open(host, `${prefix}-${host}`);
+    for (const [name, netns] of this.site.remotePods) await this.witnesses.open(name, netns);
     await Promise.all([this.objects.watch(this.#stopping.signal), this.ovn.open(this.cluster.bed)]);
     await this.#putSurroundings();
     this.#loop = this.#keepUp();
@@ -76,10 +84,11 @@ export class Stage {
       case 'put':
         this.#wanted.set(step.id, step.object);
         this.past.add(step.object);
+        if (step.object.kind === 'VirtualMachine') return this.machines.put(step.object);
         return this.objects.put(this.nodes.scheduled(step.object));
       case 'delete':
         this.#wanted.delete(step.id);
-        return this.objects.delete(step.id);
+        return step.id.startsWith('VirtualMachine ') ? this.machines.delete(step.id) : this.objects.delete(step.id);
       case 'node':
         await this.daemons.undisturbed();
         await this.nodes.set(step.node, step.state);
@@ -99,7 +108,7 @@ export class Stage {
     this.objects.cancel();
     await this.nodes.heal();
     const isOwn = (id: string): boolean => !(id in surroundings) && !id.startsWith('Namespace ');
-    for (const id of [...this.#wanted.keys()].filter(isOwn).reverse()) await this.objects.delete(id);
+    for (const id of [...this.#wanted.keys()].filter(isOwn).reverse()) await this.run({ verb: 'delete', id });
     this.#wanted.clear();
     await this.#putSurroundings();
   }
@@ -118,7 +127,7 @@ export class Stage {
       await Promise.race([delay(missing.length === 0 ? 500 : 200), this.#loop]);
       if (missing.length > 0 || before !== this.changes) continue;
       // A starved program looks quiet. One that answers has also read what was sent to it before.
-      await this.cluster.controller.get('/healthz');
+      await Promise.all(this.site.clusters.sides.map(({ cluster }) => cluster.controller.get('/healthz')));
       await this.flowsInForce();
       if (before === this.changes) return [];
     }
@@ -160,6 +169,7 @@ export class Stage {
   async #keepUp(): Promise<void> {
     while (!this.#stopping.signal.aborted) {
       await this.#moveWitnesses();
+      await this.machines.reconcile();
       const { events } = this.objects;
       if (this.#handled !== events) {
         await this.objects.retry();

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../support/bed/kube-api.ts';
 import { subnetOf } from '../steps/setting.ts';
 import type { Nodes } from './nodes.ts';
 import { conditionOf, holds, idOfObject, type Objects } from './objects.ts';
-import { canWork } from './pods.ts';
+import { canWork, machineOf } from './pods.ts';
 
 const conditionsOf = ({ status }: KubeObject) => (status?.conditions ?? []) as readonly Condition[];
 
@@ -16,8 +16,8 @@ function complaint(object: KubeObject): string {
 export function unfinished(objects: Objects, nodes: Nodes): readonly string[] {
   const isUsable = (id: string): boolean =>
     holds(objects.get(id), 'Accepted') && !objects.get(id)!.metadata.deletionTimestamp;
-  const podOf = ({ metadata, spec }: KubeObject) =>
-    objects.get(`Pod ${metadata.namespace}/${(spec?.target as { readonly name: string } | undefined)?.name}`);
+  const targetOf = ({ spec }: KubeObject) => (spec?.target as { readonly name: string } | undefined)?.name;
+  const podOf = (ip: KubeObject) => objects.get(`Pod ${ip.metadata.namespace}/${targetOf(ip)}`);
   /** The pod of an IP on a node without power can't give the address back. */
   const isStranded = ({ status }: KubeObject): boolean => !nodes.isOn(String(status?.node));
 
@@ -47,7 +47,7 @@ export function unfinished(objects: Objects, nodes: Nodes): readonly string[] {
 
   function mayWait(pod: KubeObject): boolean {
     const { namespace = '', name, labels } = pod.metadata;
-    const isOfPod = (ip: KubeObject): boolean => podOf(ip)?.metadata.name === name && !ip.spec?.floating;
+    const isOfPod = (ip: KubeObject): boolean => targetOf(ip) === (machineOf(pod) ?? name) && !ip.spec?.floating;
     const ips = objects.all('IP').filter((ip) => ip.metadata.namespace === namespace && isOfPod(ip));
     const subnet = `Subnet ${subnetOf(namespace, labels?.place ?? '')}`;
     const isClaimGoing = objects.get(`VpcClaim ${namespace}/main`)?.metadata.deletionTimestamp !== undefined;
@@ -59,6 +59,8 @@ export function unfinished(objects: Objects, nodes: Nodes): readonly string[] {
   function mustBeReady(object: KubeObject): boolean {
     const { kind, metadata, spec } = object;
     if (kind === 'NodeNetwork') return nodes.stateOf(metadata.name) === 'healthy';
+    if (kind === 'BGPPeer' || kind === 'RemoteCluster') return true;
+    if (metadata.name.endsWith('-routed') && !isUsable('BGPPeer fabric')) return false;
     return kind === 'Gateway' && isUsable(`Vpc ${spec?.vpc}`);
   }
 

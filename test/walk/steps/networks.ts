@@ -3,6 +3,7 @@ import { underlayHostAddress } from '../../support/bed/external.ts';
 import type { Dice } from './dice.ts';
 import { podSelector, ports, teamX } from './policies.ts';
 import {
+  bgpPeer,
   farAway,
   networkConfig,
   nodes,
@@ -10,6 +11,8 @@ import {
   places,
   pools,
   rangesOf,
+  remote,
+  remoteCluster,
   routers,
   subnetOf,
   vpcClass,
@@ -103,15 +106,35 @@ export function nodeGateway(dice: Dice, tenant: string): Content {
   return { spec: { vpc: vpcOf[tenant], placement: placement(dice), external: { nodeAddress: true } } };
 }
 
-export function egress(dice: Dice, tenant: string): Content {
-  const destinations = dice.maybe(0.4, [farRanges[0]]);
+export function routedGateway(dice: Dice, tenant: string): Content {
+  return { spec: { vpc: vpcOf[tenant], placement: placement(dice), external: { subnet: 'routed' } } };
+}
+
+export function egress(dice: Dice, tenant: string, gateway: string): Content {
+  // Through a routed Gateway, pods could also reach the nodes, which the check for isolation forbids.
+  const destinations = dice.pick([[farRanges[0]], gateway.endsWith('-routed') ? farRanges : undefined]);
   return {
-    spec: { namespaceSelector: named(tenant), podSelector: podSelector(dice), gateways: [tenant], destinations },
+    spec: { namespaceSelector: named(tenant), podSelector: podSelector(dice), gateways: [gateway], destinations },
   };
 }
 
 export function peering(dice: Dice, peer: string): Content {
   return { spec: { vpc: 'green', peer, peerCidrs: dice.maybe(0.3, rangesOf[peer]!.a) } };
+}
+
+export function remotePeering(dice: Dice, tenant: string): Content {
+  const cidrs = dice.maybe(0.3, rangesOf[tenant]!.a);
+  return { spec: { vpc: tenant, cluster: 'west', peer: tenant, cidrs, peerCidrs: remote.cidrs } };
+}
+
+export function otherCluster(dice: Dice): Content {
+  return { spec: { ...remoteCluster, placement: placement(dice), mtu: dice.maybe(0.3, 1400) } };
+}
+
+export function bgp(dice: Dice): Content {
+  const pool = { loadBalancerIPPool: 'nodes', communities: dice.maybe(0.5, ['65000:100']) };
+  const routers = dice.pick([bgpPeer.routers, [{ defaultGateway: 'IPv4' }, { defaultGateway: 'IPv6' }]]);
+  return { spec: { ...bgpPeer, routers, announce: [...bgpPeer.announce, ...dice.some(0.6, [pool])] } };
 }
 
 export function claim(dice: Dice): Content {

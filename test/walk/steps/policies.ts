@@ -1,6 +1,6 @@
 // Random specs of the kinds that filter, limit or copy the packets of selected pods.
 import type { Dice } from './dice.ts';
-import { tenants } from './setting.ts';
+import { rangesOf, tenants } from './setting.ts';
 import type { Content } from './step.ts';
 
 export const teamX = { matchLabels: { team: 'x' } };
@@ -16,16 +16,18 @@ export function ports(dice: Dice): readonly object[] | undefined {
 const rules = (dice: Dice, rule: (index: number) => object): readonly object[] =>
   Array.from({ length: dice.chance(0.15) ? 0 : 1 + dice.below(2) }, (_, index) => rule(index));
 
-export function networkPolicy(dice: Dice): Content {
+export function networkPolicy(dice: Dice, tenant: string): Content {
+  // An exception shows only if it has some of the tenant's pods.
+  const [ipv4, ipv6] = rangesOf[tenant]?.a ?? ['10.160.0.0/25', 'fd00:160::/61'];
   const peer = () =>
     dice.pick([
       { podSelector: podSelector(dice) },
       { podSelector: podSelector(dice) },
       { namespaceSelector: teamX, podSelector: podSelector(dice) },
       { namespaceSelector: {} },
-      { ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.2/31'] } },
+      { ipBlock: { cidr: '10.0.0.0/8', except: [ipv4, '10.244.0.2/31'] } },
       { ipBlock: { cidr: '192.0.0.0/5' } },
-      { ipBlock: { cidr: 'fd01::/16', except: ['fd01:1::2/127'] } },
+      { ipBlock: { cidr: 'fd00::/15', except: [ipv6, 'fd00:10:244::2/127'] } },
     ]);
   const policyTypes: readonly string[] = dice.pick([['Ingress'], ['Ingress'], ['Egress'], ['Ingress', 'Egress']]);
   const direction = (type: string, key: string) =>

@@ -2,6 +2,7 @@
 import type { Family } from '../../../src/net/address.ts';
 import { defaultNetworkConfig } from '../../support/bed/cluster.ts';
 import { underlayHostAddress } from '../../support/bed/external.ts';
+import { otherServer } from '../../support/bed/two-clusters.ts';
 
 export const nodes = ['n1', 'n2', 'n3'] as const;
 
@@ -55,8 +56,31 @@ export const clusterIPsOf = (slot: number): Addresses => ({ ipv4: `10.96.7.${slo
 export const nodePortOf = (slot: number): number => 30_100 + slot;
 export const hostPortOf = (tenant: string): number => 9100 + tenants.indexOf(tenant);
 
+/** In the cluster `west`, each of these tenants has one pod with these addresses, and its half of a peering. */
+export const remote = {
+  tenants: ['red', 'blue'],
+  cidrs: ['10.7.0.0/28', 'fd01:7::/64'],
+  pod: { ipv4: '10.7.0.2', ipv6: 'fd01:7::2' },
+  witnessOf: (tenant: string): string => `${tenant}/server@west`,
+};
+
+export const remoteCluster = { server: otherServer, secret: 'cluster-west' };
+
+export const bgpPeer = {
+  localASN: 65001,
+  routers: families.map((family) => ({ address: underlayHostAddress[family], asn: 65000 })),
+  // The router must forget a node without power before a check gives up.
+  holdSeconds: 9,
+  announce: [{ subnet: 'routed' }],
+};
+
+/** Five switches share one machine, and one of them can miss its turn for longer than the default detection time. */
+export const bfd = { minRxMilliseconds: 1000, minTxMilliseconds: 1000, multiplier: 4 };
+
 export const networkConfig = {
   ...defaultNetworkConfig,
+  clusterName: 'east',
+  bfd,
   mirroring: { nodeInterfaces: 'Allowed' },
 };
 
@@ -79,7 +103,7 @@ export const pools = {
   nodes: { cidrs: nodePool, serviceSelector: { matchLabels: { pool: 'nodes' } } },
 };
 
-/** The specs of the objects that steps may edit, but never delete. */
+/** The specs of the objects that steps may edit, and that exist after every round. */
 export const surroundings: Readonly<Record<string, object>> = {
   'NetworkConfig default': networkConfig,
   'ProviderNetwork physnet': { uplinks: [{ interface: 'eth1' }] },
@@ -90,6 +114,15 @@ export const surroundings: Readonly<Record<string, object>> = {
     gateways: [routers.campus.ipv4, routers.campus.ipv6],
     allowedNamespaces: { from: 'All' },
   },
+  'ProviderNetwork routed': { uplinks: [{ routed: true }] },
+  'Subnet routed': {
+    type: 'External',
+    physical: { providerNetwork: 'routed' },
+    cidrs: ['198.19.0.0/24', 'fd19::/64'],
+    gateways: ['198.19.0.1', 'fd19::1'],
+  },
+  'BGPPeer fabric': bgpPeer,
+  'RemoteCluster west': remoteCluster,
   'Vpc storage': {},
   'Subnet storage': { vpc: 'storage', cidrs: storage, allowedNamespaces: { from: 'All' } },
   'LoadBalancerIPPool campus': pools.campus,

@@ -105,7 +105,8 @@ export function outcomeOf(lines: readonly string[]): readonly string[] {
     else if (id !== undefined) wanted.delete(id);
   }
   // A pod that starts before its Subnet exists can land in the default Subnet.
-  const rank = (line: string): number => (line.startsWith('put Namespace') ? 0 : /^put (Pod|IP) /.test(line) ? 2 : 1);
+  const rank = (line: string): number =>
+    line.startsWith('put Namespace') ? 0 : /^put (Pod|IP|VirtualMachine) /.test(line) ? 2 : 1;
   const ranked = (number: number) => [...wanted.values()].filter((line) => rank(line) === number);
   const node = lines.findLast((line) => line.startsWith('node '));
   const ofNode = node === undefined || node.endsWith(' healthy') ? [] : ['settle', node];

@@ -12,6 +12,9 @@ const withOwnSubnets = [...withOwnVpc, 'front'];
 
 const changesPerRound = 30;
 
+/** Policies last only a few rounds. If most pods had one, the checks could demand an answer on few paths with NAT. */
+const isRestrictive = (id: string): boolean => /NetworkPolicy|SecurityGroup/.test(id);
+
 export class Walker {
   readonly #dice: Dice;
   /** What the steps so far have asked for, by id. */
@@ -37,6 +40,7 @@ export class Walker {
 
   #open(): void {
     this.#put('VpcClass teams', networks.classOfClaims(this.#dice));
+    this.#put('BGPPeer fabric', networks.bgp(this.#dice));
     for (const tenant of tenants) this.#createTenant(tenant);
   }
 
@@ -46,6 +50,7 @@ export class Walker {
     const structural = dice.pick([0, changesPerRound, changesPerRound / 2, changesPerRound / 2]);
     const nodeChange = this.#troubledNode !== undefined || dice.chance(0.4) ? dice.below(structural) : -1;
     const pace = dice.pick([0, 0, 40, 200]);
+    for (const id of dice.some(0.5, [...this.#wanted.keys()].filter(isRestrictive))) this.#delete(id);
     for (let index = 0; index < changesPerRound; index++) {
       if (index === nodeChange) this.#changeNode();
       if (index === structural && (index > 0 || nodeChange === 0)) this.#steps.push('settle');
@@ -79,8 +84,9 @@ export class Walker {
     const structural = (weight: number): number => (this.#isIncremental ? 0 : weight);
     dice.weighted([
       [14, () => this.#change(`Pod ${tenant}/${pod}`, (old) => workloads.pod(dice, tenant, pod, old))],
+      [5, () => this.#change(`VirtualMachine ${tenant}/vm`, (old) => workloads.machine(dice, tenant, old))],
       [10, () => this.#changeService(`Service ${tenant}/s${number}`)],
-      [5, () => this.#change(`NetworkPolicy ${tenant}/n${number}`, () => policies.networkPolicy(dice))],
+      [5, () => this.#change(`NetworkPolicy ${tenant}/n${number}`, () => policies.networkPolicy(dice, tenant))],
       [3, () => this.#change(`SecurityGroup ${tenant}/g${number}`, () => policies.securityGroup(dice, tenant))],
       [2, () => this.#change(`ClusterNetworkPolicy c${number}`, () => policies.clusterPolicy(dice, number))],
       [structural(6), () => this.#change(`IP ${tenant}/f${number}`, () => workloads.floatingAddress(dice))],
@@ -100,7 +106,10 @@ export class Walker {
       [9, () => this.#put(`Vpc ${withVpc}`, networks.vpc(dice, withVpc))],
       [8, () => this.#putSubnet(withSubnets, place)],
       [6, () => this.#change(`VpcPeering green-${peer}`, () => networks.peering(dice, peer))],
-      [4, () => this.#change(`Egress ${withSubnets}`, () => networks.egress(dice, withSubnets))],
+      [4, () => this.#change(`VpcPeering ${peer}-west`, () => networks.remotePeering(dice, peer))],
+      [2, () => this.#editOrReplace('RemoteCluster west', networks.otherCluster(dice))],
+      [2, () => this.#editOrReplace('BGPPeer fabric', networks.bgp(dice))],
+      [5, () => this.#changeEgress(withSubnets)],
       [3, () => this.#change(`QoSPolicy ${tenant}/q`, () => policies.qosPolicy(dice))],
       [3, () => this.#put(`Gateway ${withSubnets}`, networks.gateway(dice, withSubnets))],
       [2, () => this.#put(`Gateway ${withSubnets}-node`, networks.nodeGateway(dice, withSubnets))],
@@ -112,6 +121,18 @@ export class Walker {
       [2, () => this.#recreateSubnet(withSubnets, place)],
       [2, () => this.#recreateTenant(tenant)],
     ])();
+  }
+
+  #changeEgress(tenant: string): void {
+    const dice = this.#dice;
+    const gateway = dice.pick([tenant, `${tenant}-routed`]);
+    if (gateway !== tenant) this.#put(`Gateway ${gateway}`, networks.routedGateway(dice, tenant));
+    this.#change(`Egress ${tenant}`, () => networks.egress(dice, tenant, gateway));
+  }
+
+  #editOrReplace(id: string, content: Content): void {
+    if (this.#dice.chance(0.25)) this.#delete(id);
+    this.#put(id, content);
   }
 
   #replacePodWithFixedAddress(tenant: string): void {
@@ -137,13 +158,11 @@ export class Walker {
   /** Creates, edits, deletes or recreates one object. `make` gets the old content for an edit. */
   #change(id: string, make: (old?: Content) => Content): void {
     const old = this.#wanted.get(id);
-    // With too many policies, hardly any connection would be open.
-    const isRestrictive = /NetworkPolicy|SecurityGroup/.test(id);
     if (old === undefined) {
-      if (!isRestrictive || this.#dice.chance(0.4)) this.#put(id, make());
+      if (!isRestrictive(id) || this.#dice.chance(0.6)) this.#put(id, make());
       return;
     }
-    const how = this.#dice.pick(['edit', 'edit', 'delete', isRestrictive ? 'delete' : 'replace', 'replace', 'restore']);
+    const how = this.#dice.pick(['edit', 'edit', 'delete', 'replace', 'replace', 'restore']);
     if (how !== 'edit') this.#delete(id);
     if (how === 'restore') this.#put(id, old);
     else if (how !== 'delete') this.#put(id, make(how === 'edit' ? old : undefined));

@@ -19,6 +19,11 @@ export function pod(dice: Dice, tenant: string, name: string, old?: Content): Co
   return { spec: old?.spec ?? spec, labels };
 }
 
+/** @param old the machine as it runs. Another node makes it migrate. */
+export function machine(dice: Dice, tenant: string, old?: Content): Content {
+  return { ...pod(dice, tenant, 'vm', old), spec: { nodeName: dice.pick(nodes) } };
+}
+
 /** An address, and so a logical port, that outlives its pod. */
 export function fixedAddress(tenant: string): Content {
   const place: Place = 'a';
@@ -31,7 +36,8 @@ export function virtualAddress(dice: Dice, tenant: string): Content {
 }
 
 export function floatingAddress(dice: Dice): Content {
-  return { spec: { subnet: 'campus', floating: true, target: { kind: 'Pod', name: `p${dice.below(4)}` } } };
+  const target = dice.chance(0.2) ? { kind: 'VirtualMachine', name: 'vm' } : { kind: 'Pod', name: `p${dice.below(4)}` };
+  return { spec: { subnet: 'campus', floating: true, target } };
 }
 
 export function attachment(dice: Dice): Content {
@@ -57,5 +63,5 @@ export function service(dice: Dice, slot: number, isSimple: boolean): Content {
     externalTrafficPolicy: isLocal ? 'Local' : undefined,
     healthCheckNodePort: isLocal && type === 'LoadBalancer' ? nodePortOf(slot) + 100 : undefined,
   };
-  return type === 'LoadBalancer' ? { spec, labels: { pool: dice.pick(['campus', 'campus', 'nodes']) } } : { spec };
+  return type === 'LoadBalancer' ? { spec, labels: { pool: dice.pick(['campus', 'nodes']) } } : { spec };
 }

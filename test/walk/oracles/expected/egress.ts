@@ -20,8 +20,10 @@ function route(view: View, client: LivePod, family: Family): readonly [Path, str
   if (path.through === 'node') return ['egress through the node', 'outside', addressOf(client.node)];
   if (path.through === 'physical') return ['egress on a physical network', 'office', [client[family]!]];
   if (!path.gateways.some(({ carries }) => carries)) return ['egress without a path'];
-  if (!usesNodeGateway(view.simulation.world, path))
-    return [pathOf[path.by.kind], 'campus', path.gateways.flatMap(({ sources }) => sources)];
+  const sources = path.gateways.flatMap((gateway) => gateway.sources);
+  if (path.gateways.some(({ name }) => name.endsWith('-routed')))
+    return ['egress through a routed Gateway', 'outside', sources];
+  if (!usesNodeGateway(view.simulation.world, path)) return [pathOf[path.by.kind], 'campus', sources];
   const active = path.gateways.flatMap(({ name }) => addressOf(objects.get(`Gateway ${name}`)?.status?.activeNode));
   return ["egress through a Gateway with a node's address", 'outside', active];
 }

@@ -11,7 +11,7 @@ import { reachedDirectly } from './cluster-ips.ts';
 import { answeredBy, type How, targetPortOf, type View } from './view.ts';
 
 const vpcOfService = ({ metadata }: KubeObject): string => vpcOf[metadata.namespace!]!;
-const isLocal = (service: KubeObject | undefined): boolean => service?.spec?.externalTrafficPolicy === 'Local';
+export const isLocal = (service: KubeObject | undefined): boolean => service?.spec?.externalTrafficPolicy === 'Local';
 
 const serviceIn = (view: View, slot: number): KubeObject | undefined =>
   view.services('ipv4').find(({ spec }) => spec!.clusterIP === clusterIPsOf(slot).ipv4 && spec!.type !== 'ClusterIP');
@@ -23,9 +23,10 @@ function exposedEndpoints(view: View, service: KubeObject | undefined, family: F
   return vpc === 'default' || view.lists(vpc, 'exposedServices', service) ? view.endpoints(service, family) : [];
 }
 
-/** Who may answer a client from outside that comes through a node. With the policy Local, a private Vpc's pod sees that client. */
-function throughNode(view: View, service: KubeObject | undefined, node: BedNode, family: Family) {
-  const may = exposedEndpoints(view, service, family).filter((pod) => !isLocal(service) || pod.node === node.name);
+/** Who may answer a client from outside that comes through one of these nodes. With the policy Local, a private Vpc's pod sees that client. */
+function throughNode(view: View, service: KubeObject | undefined, nodes: readonly BedNode[], family: Family) {
+  const isThere = (pod: LivePod): boolean => nodes.some(({ name }) => name === pod.node);
+  const may = exposedEndpoints(view, service, family).filter((pod) => !isLocal(service) || isThere(pod));
   const keepsSource = isLocal(service) && vpcOfService(service!) !== 'default' && !hasRoutes(view, service!);
   return [
     may,
@@ -46,7 +47,7 @@ export function toNodePorts(view: View, family: Family): readonly Cell[] {
       const service = serviceIn(view, slot);
       const question = ['outside', view.howWithNat(), node.address[family], nodePortOf(slot)] as const;
       const path = isLocal(service) ? 'NodePort with the policy Local' : 'NodePort';
-      return answeredBy(path, question, ...throughNode(view, service, node, family));
+      return answeredBy(path, question, ...throughNode(view, service, [node], family));
     }),
   );
 }
@@ -84,7 +85,7 @@ export function toHostPorts(view: View, family: Family): readonly Cell[] {
   );
 }
 
-function ingressOf({ status }: KubeObject, family: Family): string | undefined {
+export function ingressOf({ status }: KubeObject, family: Family): string | undefined {
   const { ingress = [] } = (status?.loadBalancer ?? {}) as { readonly ingress?: readonly { readonly ip: string }[] };
   return ingress.find(({ ip }) => ip.includes(':') === (family === 'ipv6'))?.ip;
 }
@@ -128,10 +129,9 @@ export function toLoadBalancer(view: View, service: KubeObject, entry: BedNode, 
   });
   if (isOnNodes) {
     const question = ['outside', view.how(), address, 80] as const;
-    return [
-      answeredBy('load balancer on the nodes', question, ...throughNode(view, service, entry, family)),
-      ...fromPods,
-    ];
+    const path = view.announcesPool ? 'load balancer by BGP' : 'load balancer on the nodes';
+    const nodes = view.announcesPool ? view.stage.nodes.running : [entry];
+    return [answeredBy(path, question, ...throughNode(view, service, nodes, family)), ...fromPods];
   }
   const may = served.filter((pod) => admitsCampus(view, pod, family, how, targetPortOf(service)));
   const question = ['campus', how, address, 80] as const;
@@ -143,7 +143,9 @@ export function toFloatingIP(view: View, ip: KubeObject, family: Family): readon
   const address = ip.status?.[family] as string | undefined;
   if (!ip.spec?.floating || address === undefined) return [];
   const { name } = ip.spec.target as { readonly name: string };
-  const target = view.pods(family).filter((pod) => pod.namespace === ip.metadata.namespace && pod.name === name);
+  const target = view
+    .pods(family)
+    .filter((pod) => pod.namespace === ip.metadata.namespace && (pod.machine ?? pod.name) === name);
   const [how, isReady] = [view.howWithNat(), holds(ip, 'Ready')];
   const may = target.filter((pod) => admitsCampus(view, pod, family, how, 8080));
   const fromPods = clientsOf(view, ip, family).map((client) => {

@@ -6,6 +6,7 @@ import { fromNode, toClusterIP } from './cluster-ips.ts';
 import { toOutside } from './egress.ts';
 import { toFloatingIP, toHostPorts, toLoadBalancer, toNodePort, toNodePorts } from './entry-points.ts';
 import { toAdditionalInterfaces, toNode, toPods } from './pods.ts';
+import { acrossClusters } from './remote.ts';
 import type { View } from './view.ts';
 
 /** @param entry the node to which the router of the nodes sends the addresses of their pool */
@@ -17,6 +18,7 @@ export function expectedCells(view: View, entry: BedNode): readonly Cell[] {
         ...toPods(view, client, family),
         ...toAdditionalInterfaces(view, client, family),
         ...view.services(family).map((service) => toClusterIP(view, client, service, family)),
+        ...acrossClusters(view, client, family),
         ...toOutside(view, client, family),
         toNode(view, client, family),
         toNodePort(view, client, family),

@@ -12,6 +12,12 @@ const pathOf = {
   platform: 'pod by platformAccess',
 } as const;
 
+function pathAmong(view: View, pods: readonly LivePod[], relation: keyof typeof pathOf | undefined): Path {
+  if (relation === 'same' && pods.some((pod) => view.isPhysical(pod))) return 'pod on a physical network';
+  if (relation === 'same' && pods.some(({ machine }) => machine)) return 'virtual machine';
+  return relation ? pathOf[relation] : 'pod of an unrelated Vpc';
+}
+
 /** Pods of several tenants can have the same address. */
 export function toPods(view: View, client: LivePod, family: Family): readonly Cell[] {
   const addresses = new Set(view.pods(family).map((pod) => pod[family]!));
@@ -23,12 +29,7 @@ export function toPods(view: View, client: LivePod, family: Family): readonly Ce
     const [relation] = [...may, ...owners].flatMap(
       (pod) => view.areRelated(view.place(client).vpc, view.place(pod).vpc) ?? [],
     );
-    const isPhysical = relation === 'same' && [client, ...owners].some((pod) => view.isPhysical(pod));
-    const path: Path = isPhysical
-      ? 'pod on a physical network'
-      : relation
-        ? pathOf[relation]
-        : 'pod of an unrelated Vpc';
+    const path = pathAmong(view, [client, ...owners], relation);
     return answeredBy(path, [client.witness, how, address, port], may, true, [client[family]!]);
   });
 }

@@ -40,6 +40,12 @@ export class View {
     return endpointsOf(service, this.pods(family));
   }
 
+  /** Whether the router learns the addresses of the nodes' pool by BGP. Otherwise it has a static route to one node. */
+  get announcesPool(): boolean {
+    const entries = (this.stage.objects.get('BGPPeer fabric')?.spec?.announce ?? []) as readonly object[];
+    return entries.some((entry) => 'loadBalancerIPPool' in entry);
+  }
+
   /** Most questions are UDP, which costs a third of the packets. */
   how(): How {
     return this.dice.pick(['TCP', 'UDP', 'UDP']);
@@ -65,13 +71,14 @@ export class View {
   /** Whether no policy restricts the connections that a pod opens. */
   sendsFreely(pod: LivePod): boolean {
     const { policies, clusterPolicies } = this.place(pod);
-    return policies.egress.length + clusterPolicies.egress.length === 0;
+    return policies.egress.length === 0 && !clusterPolicies.egress.some(({ denies }) => denies);
   }
 
   /** Whether neither a policy nor its Subnet restricts who connects to a pod. */
   admitsAll(pod: LivePod): boolean {
     const { policies, clusterPolicies } = this.place(pod);
-    return policies.ingress.length + clusterPolicies.ingress.length === 0 && !this.isInPrivateSubnet(pod);
+    const isRestricted = policies.ingress.length > 0 || clusterPolicies.ingress.some(({ denies }) => denies);
+    return !isRestricted && !this.isInPrivateSubnet(pod);
   }
 
   isInPrivateSubnet(pod: LivePod): boolean {
