@@ -8,6 +8,9 @@ import { speakerRoot } from '../support/bed/bgp.ts';
 import { hasKernelModule, kernelDatapath } from '../support/bed/datapath.ts';
 import type { Options } from './options.ts';
 
+/** A guest starts a process five times as slowly as its host, and more slowly the more memory the parent has. */
+const forGuest = { PATIENCE: '5', SUBNETES_NODE_FLAGS: '--no-enable-source-maps --no-opt --single-threaded' };
+
 export const needsGuest = (): boolean => kernelDatapath && !hasKernelModule();
 
 /** @returns the walk's exit code */
@@ -18,8 +21,7 @@ export async function walkInGuest({ seed, folder }: Options): Promise<number> {
   await speakerRoot();
   const program = (path: string) => ['--import', 'tsx', fileURLToPath(new URL(path, import.meta.url))];
   const args = [...program('../support/guest/run.ts'), process.execPath, ...program('main.ts')];
-  // The factor is the one that the tests have in a guest.
-  const env = { PATIENCE: '3', ...process.env, SEED: String(seed), GUEST_WRITES: resolve(folder) };
+  const env = { ...forGuest, ...process.env, SEED: String(seed), GUEST_WRITES: resolve(folder) };
   const guest = spawn(process.execPath, args, { env, stdio: 'inherit' });
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => guest.kill(signal));
   const [code] = (await once(guest, 'exit')) as [number | null];

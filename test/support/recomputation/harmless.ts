@@ -3,6 +3,10 @@ import type { Difference } from './dumps.ts';
 
 export const isNeighbourFlow = (flow: string): boolean => /^table=(66|67|79), priority=100,/.test(flow);
 
+/** An ACL's flow without the number of its sample, which ovn-northd puts into reg3. */
+const withoutSample = (flow: string): string =>
+  flow.replace(/set_field:0x[\da-f]+\/0xffffffff->xxreg0,(?=set_field:0\/0xffffffff->xreg4)/, '');
+
 /** @param fresh all lines of the computation from scratch */
 export function withoutHarmless(
   { missing, stale }: Difference,
@@ -17,10 +21,13 @@ export function withoutHarmless(
     fresh.some((flow) => flow.startsWith('table=8, priority=50,') && flow.includes(`dl_dst=${mac}`));
   const kindOf = (line: string, isStale: boolean): string | undefined => {
     const [datapath, entered] = [datapathOf(line), /set_field:([^,]+)->metadata/.exec(line)?.[1]];
-    if (/^priority=180,(.*dl_vlan=|dl_src=\S+ actions=conjunction)/.test(line))
+    if (/^priority=180,(.*dl_vlan=|conj_id=|dl_src=\S+ actions=conjunction)/.test(line))
       return 'which router stands for a MAC address of another node';
     const routerMac = /^table=65, priority=150,.*dl_src=(\S+) /.exec(line)?.[1];
     if (isStale && routerMac && !admits(routerMac)) return 'the MAC address of a router whose port is not on the node';
+    const unsampled = withoutSample(line);
+    if (unsampled !== line && (isStale ? missing : stale).some((other) => withoutSample(other) === unsampled))
+      return 'which of two ACLs with the same verdict a sample names';
     if (isNeighbourFlow(line)) return 'a neighbour that was learned or forgotten meanwhile';
     if (isStale && line.startsWith('table=68,'))
       return 'hairpin detection for a load balancer that the node no longer needs';

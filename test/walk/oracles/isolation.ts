@@ -3,6 +3,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ManifestObject } from '../../../src/manifests/documents.ts';
 import { isIn } from '../../../src/testing/verdicts.ts';
+import { patient } from '../../../tools/patience.ts';
 import type { Journal } from '../journal.ts';
 import type { Stage } from '../stage/stage.ts';
 import type { Arrival, Question } from '../stage/witnesses.ts';
@@ -96,7 +97,7 @@ export class Isolation {
   async #send(): Promise<void> {
     while (!this.#isStopping) {
       const questions = this.#questions(12);
-      const [answers] = await Promise.all([this.#stage.witnesses.ask(questions, 0.15), delay(400)]);
+      const [answers] = await Promise.all([this.#stage.witnesses.ask(questions, 0.15), delay(patient(400))]);
       this.#journal.count('packets during changes', questions.length);
       this.#journal.count('answers during changes', answers.filter(Boolean).length);
     }
